@@ -17,7 +17,7 @@ from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variabl
 if TYPE_CHECKING:
     from kafkalab.testing.audit.faults import Fault
     from kafkalab.testing.audit.reports import Report
-    from kafkalab.testing.audit.trial import Setup
+    from kafkalab.testing.audit.trial import AuditSetup
 
 EXIT_FAILED: Final = 1
 EXIT_NOT_AUDITED: Final = 3
@@ -61,7 +61,7 @@ def audit(
     from kafkalab.testing.audit.faults import faults_named
     from kafkalab.testing.audit.feed import parse_feed
     from kafkalab.testing.audit.reports import Report, as_json, as_junit
-    from kafkalab.testing.audit.trial import Setup
+    from kafkalab.testing.audit.trial import AuditSetup
 
     try:
         faults, feeds = faults_named(fault or ()), [parse_feed(text) for text in feed or ()]
@@ -72,7 +72,7 @@ def audit(
     for path in files.keys() - {STANDARD_OUTPUT}:
         _write(path, "")
     collect_rarely()
-    setup = Setup(options=options, command=command, templates=templates, feeds=feeds, watch_s=watch, time_limit_s=time_limit)
+    setup = AuditSetup(options=options, command=command, templates=templates, feeds=feeds, watch_s=watch, time_limit_s=time_limit)
     report = Report(command)
     status = _run(setup, faults, report, lambda line: typer.echo(line, err=STANDARD_OUTPUT in files), is_strict=strict)
     for path, form in files.items():
@@ -82,7 +82,7 @@ def audit(
     raise typer.Exit(status)
 
 
-def _run(setup: Setup, faults: Sequence[Fault], report: Report, say: Callable[[str], None], *, is_strict: bool) -> int:
+def _run(setup: AuditSetup, faults: Sequence[Fault], report: Report, say: Callable[[str], None], *, is_strict: bool) -> int:
     """Fill the report and print each case. Returns the exit status."""
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
@@ -90,7 +90,7 @@ def _run(setup: Setup, faults: Sequence[Fault], report: Report, say: Callable[[s
     from kafkalab.testing.audit.auditor import audit_cases
     from kafkalab.testing.audit.reports import case_lines
     from kafkalab.testing.audit.trial import Interrupted
-    from kafkalab.testing.audit.verdicts import Verdict
+    from kafkalab.testing.audit.verdicts import AuditVerdict
 
     signals: list[int] = []
     interrupted = threading.Event()
@@ -122,7 +122,7 @@ def _run(setup: Setup, faults: Sequence[Fault], report: Report, say: Callable[[s
     if not any(case.run and case.run.strike for case in report.cases):
         report.error = "No fault was applied, so nothing is known about how the program recovers."
         return EXIT_NOT_AUDITED
-    return EXIT_FAILED if report.count(Verdict.FAILED) else 0
+    return EXIT_FAILED if report.count(AuditVerdict.FAILED) else 0
 
 
 def _write(path: Path, text: str) -> None:

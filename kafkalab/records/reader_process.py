@@ -18,7 +18,7 @@ from kafkalab.records.decoding import Side
 from kafkalab.records.reading.listing import Listing
 from kafkalab.records.reading.previews import detail_of, field_names_of, json_of, row_of
 from kafkalab.records.reading.query import RecordQuery
-from kafkalab.records.reading.shown import Detail, Row
+from kafkalab.records.reading.shown import Detail, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.syntax import FilterError
 
@@ -56,7 +56,7 @@ class Reader:
         self._listing(number).close()
         del self._listings[number]
 
-    def rows(self, number: int, rows: Sequence[int]) -> dict[int, Row]:
+    def rows(self, number: int, rows: Sequence[int]) -> dict[int, ShownRow]:
         listing = self._listing(number)
         return {row: row_of(listing.record(row), listing.decoder, listing.filter.marks if listing.filter else ()) for row in rows}
 

@@ -17,7 +17,7 @@ from typing import Final
 from kafkalab.engine.common.texts import Translatable, translatable
 from kafkalab.ui.resources import resources_dir
 
-__all__ = ["tr", "trn", "tr_message", "translatable", "LANGUAGES", "SYSTEM", "chosen_language", "current_language", "use_language"]
+__all__ = ["LANGUAGES", "SYSTEM", "chosen_language", "current_language", "tr", "tr_message", "translatable", "trn", "use_language"]
 
 _log = logging.getLogger(__name__)
 

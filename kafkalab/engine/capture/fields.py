@@ -6,8 +6,8 @@ import uuid
 from collections.abc import Sequence
 from typing import Any, Final
 
-from kafkalab.engine.capture.frames import Frame
-from kafkalab.engine.capture.spans import Span
+from kafkalab.engine.capture.frames import KeptFrame
+from kafkalab.engine.capture.spans import FieldSpan
 from kafkalab.engine.capture.subjects import NameOf, topic_name
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import uuid_to_text
@@ -18,7 +18,7 @@ NAME_FIELDS: Final = ("name", "topic", "topic_name")
 _KNOWN_ERRORS: Final = {int(error): error for error in Errors}
 
 
-class Fields(dict[str, Any]):
+class MessageFields(dict[str, Any]):
     """A message or a part of one. ``fields["acks"]`` and ``fields.acks`` are the same."""
 
     __slots__ = ()
@@ -30,12 +30,12 @@ class Fields(dict[str, Any]):
             raise AttributeError(f"This version of the message has no field {name}; it has {', '.join(self)}.") from None
 
 
-def fields_of(spans: Sequence[Span], frame: Frame, name_of: NameOf, name_field: str) -> Fields:
+def fields_of(spans: Sequence[FieldSpan], frame: KeptFrame, name_of: NameOf, name_field: str) -> MessageFields:
     """The fields of a message.
 
     :param name_field: the field that has the name of a topic in the versions of this API without topic ids.
     """
-    fields = Fields()
+    fields = MessageFields()
     for span in spans:
         if span.field.name == "topic_id" and span.value and not any(one.field.name in NAME_FIELDS for one in spans):
             fields[name_field] = topic_name(span.value, name_of)
@@ -43,7 +43,7 @@ def fields_of(spans: Sequence[Span], frame: Frame, name_of: NameOf, name_field: 
     return fields
 
 
-def _value(span: Span, frame: Frame, name_of: NameOf, name_field: str) -> Any:
+def _value(span: FieldSpan, frame: KeptFrame, name_of: NameOf, name_field: str) -> Any:
     value = span.value
     if value is None:
         return None

@@ -9,7 +9,7 @@ Gap = tuple[int, int, bool]
 """Position in the whole frame, length, and whether the bytes are secret; otherwise they were cut for their size."""
 
 
-class Frame(NamedTuple):
+class KeptFrame(NamedTuple):
     """A frame with its size in front."""
 
     kept: bytes

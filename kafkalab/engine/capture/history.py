@@ -10,8 +10,8 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.packing import CLOSED, unpack
-from kafkalab.engine.capture.row import Origin, Row
-from kafkalab.engine.telemetry.ring import Chunk, Cursor, Delivery, RingUpdate
+from kafkalab.engine.capture.row import Row, RowOrigin
+from kafkalab.engine.telemetry.ring import Cursor, Delivery, RingUpdate, RowChunk
 
 _ARRIVAL: Final = attrgetter("arrived_ms")
 ORDER: Final = attrgetter("arrived_ms", "number")
@@ -74,11 +74,11 @@ class RequestHistory:
             merged(self.rows, finished)
         return HistoryChange(finished, has_dropped)
 
-    def _rows_of(self, chunks: Iterable[tuple[int, int, Chunk]], since_ms: float) -> list[Row]:
+    def _rows_of(self, chunks: Iterable[tuple[int, int, RowChunk]], since_ms: float) -> list[Row]:
         rows = []
         for sequence, queue, chunk in chunks:
             connection, packed_rows = unpack(chunk)
-            origin = Origin(connection, chunk.kind, chunk.delivery, chunk.cause, self._topic_names, queue, sequence)
+            origin = RowOrigin(connection, chunk.kind, chunk.delivery, chunk.cause, self._topic_names, queue, sequence)
             for packed in packed_rows:
                 row = Row(origin, packed)
                 if chunk.ended_ms and row.api_key == CLOSED:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
-from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
+from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
 from kafkalab.engine.capture.secrets import WITH_SECRETS, without_secrets
 from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol import codec
@@ -26,7 +26,7 @@ def decode(api_key: int, version: int, frame: bytes, body_at: int) -> Any:
         return None
 
 
-def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int, request: Any, cutter: Cutter, now_ms: float) -> Frame:
+def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int, request: Any, cutter: Cutter, now_ms: float) -> KeptFrame:
     """What is kept of the request in ``data[at:]``. The result lacks the size in front, but its gaps count it.
 
     :param request: the decoded body. Without one the body is not kept, since anything may be in it.
@@ -35,22 +35,22 @@ def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int,
         return _only_header(data, at, body_at, is_secret=True)
     if api_key in WITH_SECRETS:
         sized = without_secrets(api_key, version, bytes(SIZE_BYTES) + data[at:], SIZE_BYTES + body_at - at, request)
-        kept = Frame(sized.kept[SIZE_BYTES:], sized.gaps)
+        kept = KeptFrame(sized.kept[SIZE_BYTES:], sized.gaps)
     elif api_key == ApiKey.PRODUCE and len(data) - at > WHOLE_BYTES_MAX:
         record_sets = [part.records for topic in request.topic_data for part in topic.partition_data if part.records]
-        kept = Frame(*cutter.cut((data,), record_sets, now_ms, at, SIZE_BYTES))
+        kept = KeptFrame(*cutter.cut((data,), record_sets, now_ms, at, SIZE_BYTES))
     else:
-        kept = Frame(data[at:])
+        kept = KeptFrame(data[at:])
     return kept if len(kept.kept) <= FRAME_BYTES_MAX else _only_header(data, at, body_at, is_secret=False)
 
 
-def _only_header(data: bytes, at: int, body_at: int, *, is_secret: bool) -> Frame:
-    return Frame(data[at:body_at], ((SIZE_BYTES + body_at - at, len(data) - body_at, is_secret),) if len(data) > body_at else ())
+def _only_header(data: bytes, at: int, body_at: int, *, is_secret: bool) -> KeptFrame:
+    return KeptFrame(data[at:body_at], ((SIZE_BYTES + body_at - at, len(data) - body_at, is_secret),) if len(data) > body_at else ())
 
 
 def keep_response(
-    api_key: int, version: int, chunks: Sequence[Any], body: Any, request: Frame, cutter: Cutter, now_ms: float, *, on_controller: bool
-) -> Frame:
+    api_key: int, version: int, chunks: Sequence[Any], body: Any, request: KeptFrame, cutter: Cutter, now_ms: float, *, on_controller: bool
+) -> KeptFrame:
     """What is kept of a response.
 
     :param body: what the chunks were encoded from.
@@ -62,11 +62,11 @@ def keep_response(
         body_at = codec.read_response_header(api_key, version, frame, SIZE_BYTES)[1]
         kept = without_secrets(api_key, version, frame, body_at, codec.decode_response(api_key, version, frame, body_at), answers=request)
     elif api_key == ApiKey.FETCH and size > WHOLE_BYTES_MAX:
-        kept = Frame(*cutter.cut(chunks, record_sets_of(body), now_ms))
+        kept = KeptFrame(*cutter.cut(chunks, record_sets_of(body), now_ms))
     else:
-        kept = Frame(b"".join(chunks))
+        kept = KeptFrame(b"".join(chunks))
     header_bytes = 2 * SIZE_BYTES
-    return kept if len(kept.kept) <= FRAME_BYTES_MAX else Frame(kept.kept[:header_bytes], ((header_bytes, size - header_bytes, False),))
+    return kept if len(kept.kept) <= FRAME_BYTES_MAX else KeptFrame(kept.kept[:header_bytes], ((header_bytes, size - header_bytes, False),))
 
 
 def record_sets_of(body: Mapping[str, Any]) -> list[Any]:

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from kafkalab.engine.capture.frames import Gap
-from kafkalab.engine.telemetry.ring import Cause, Chunk, Delivery
+from kafkalab.engine.telemetry.ring import ClosingCause, Delivery, RowChunk
 
 OPENED: Final = -1
 CLOSED: Final = -2
@@ -60,15 +60,17 @@ began, left its handler and ended, on the monotonic clock; the request without i
 topics; and :class:`Rare` as a plain tuple, which may end early."""
 
 
-def pack(connection: CapturedConnection, kind: int, delivery: Delivery, cause: Cause, rows: Sequence[PackedRow]) -> Iterator[Chunk]:
+def pack(
+    connection: CapturedConnection, kind: int, delivery: Delivery, cause: ClosingCause, rows: Sequence[PackedRow]
+) -> Iterator[RowChunk]:
     """The chunks of some rows."""
     client = zlib.crc32(connection.client_id.encode())
     for at in range(0, len(rows), CHUNK_ROWS_MAX):
         some: Any = rows[at : at + CHUNK_ROWS_MAX]
-        yield Chunk(client, kind, len(some), delivery, cause, marshal.dumps((tuple(connection), some), _WITHOUT_REFERENCES))
+        yield RowChunk(client, kind, len(some), delivery, cause, marshal.dumps((tuple(connection), some), _WITHOUT_REFERENCES))
 
 
-def unpack(chunk: Chunk) -> tuple[CapturedConnection, Sequence[PackedRow]]:
+def unpack(chunk: RowChunk) -> tuple[CapturedConnection, Sequence[PackedRow]]:
     """The inverse of :func:`pack`."""
     connection, rows = marshal.loads(chunk.packed)
     return CapturedConnection._make(connection), rows

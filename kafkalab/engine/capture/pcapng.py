@@ -19,7 +19,7 @@ from kafkalab.engine.capture.spans import all_spans
 from kafkalab.engine.capture.wording import fate
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.protocol.primitives import uvarint
-from kafkalab.engine.telemetry.ring import Cause
+from kafkalab.engine.telemetry.ring import ClosingCause
 from kafkalab.engine.telemetry.wording.voice import Voice
 
 KAFKA_PORT: Final = 9092
@@ -35,7 +35,7 @@ _FIN, _SYN, _RST, _PSH, _ACK = 1, 2, 4, 8, 16
 _IP_AND_TCP: Final = struct.Struct(">BBHHHBBH4s4sHHIIBBHHH")
 
 
-class _Segment(NamedTuple):
+class _TcpSegment(NamedTuple):
     at_ms: float  # on the monotonic clock
     row: Row
     from_node: bool
@@ -58,13 +58,13 @@ def write_pcapng(rows: Sequence[Row], file: IO[bytes]) -> None:
             numbers[segment.from_node] += len(payload) or bool(segment.flags & (_SYN | _FIN))
 
 
-def _segments(row: Row) -> Iterator[_Segment]:
+def _segments(row: Row) -> Iterator[_TcpSegment]:
     if row.kind == "opened":
         for from_node, flags in ((False, _SYN), (True, _SYN | _ACK), (False, _ACK)):
-            yield _Segment(row.arrived_ms, row, from_node, flags)
+            yield _TcpSegment(row.arrived_ms, row, from_node, flags)
     elif row.kind == "closed":
-        flags = _ACK | (_FIN if row.cause in (Cause.CLIENT, Cause.STOPPED, Cause.REFUSED) else _RST)
-        yield _Segment(row.arrived_ms, row, row.cause is not Cause.CLIENT, flags, note=row.detail)
+        flags = _ACK | (_FIN if row.cause in (ClosingCause.CLIENT, ClosingCause.STOPPED, ClosingCause.REFUSED) else _RST)
+        yield _TcpSegment(row.arrived_ms, row, row.cause is not ClosingCause.CLIENT, flags, note=row.detail)
     for is_response in (False, True) if row.is_delivered else (False,):
         # A step of an old login has no header, and is no Kafka message.
         if (message := row.message(is_response=is_response)) is not None and message.body_at > SIZE_BYTES:
@@ -72,7 +72,7 @@ def _segments(row: Row) -> Iterator[_Segment]:
             notes += ["secrets are replaced"] * any(is_secret for _, _, is_secret in message.frame.gaps)
             notes += ["records that were not kept are left out"] * any(not is_secret for _, _, is_secret in message.frame.gaps)
             payload = _dissectable(row, message, is_response=is_response)
-            yield _Segment(row.ended_ms if is_response else row.arrived_ms, row, is_response, _PSH | _ACK, payload, "; ".join(notes))
+            yield _TcpSegment(row.ended_ms if is_response else row.arrived_ms, row, is_response, _PSH | _ACK, payload, "; ".join(notes))
 
 
 def _dissectable(row: Row, message: Message, *, is_response: bool) -> bytes:
@@ -90,7 +90,7 @@ def _dissectable(row: Row, message: Message, *, is_response: bool) -> bytes:
     return len(frame).to_bytes(SIZE_BYTES) + frame
 
 
-def _packet(segment: _Segment, payload: bytes, sequence: int, acknowledged: int) -> bytes:
+def _packet(segment: _TcpSegment, payload: bytes, sequence: int, acknowledged: int) -> bytes:
     connection = segment.row.connection
     host, _, port = connection.address.rpartition(":")
     try:

@@ -6,15 +6,15 @@ import uuid
 from collections.abc import Mapping
 from typing import Any, Final, Literal, NamedTuple
 
-from kafkalab.engine.capture.fields import Fields, fields_of
-from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
+from kafkalab.engine.capture.fields import MessageFields, fields_of
+from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
 from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare
-from kafkalab.engine.capture.spans import Span, layout_of, read_spans
+from kafkalab.engine.capture.spans import FieldSpan, layout_of, read_spans
 from kafkalab.engine.capture.subjects import topic_name
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.telemetry.ring import IDLE_KIND, Cause, Delivery
+from kafkalab.engine.telemetry.ring import IDLE_KIND, ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import AppliedRule
 
 UNFINISHED: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.SENDING})
@@ -23,13 +23,13 @@ _NOTHING_RARE: Final = Rare()
 _API_NAMES: Final = {int(key): spec.name for key, spec in API_SPECS.items()}
 
 
-class Origin(NamedTuple):
+class RowOrigin(NamedTuple):
     """What the rows of one chunk share."""
 
     connection: CapturedConnection
     kind: int
     delivery: Delivery
-    cause: Cause
+    cause: ClosingCause
     topic_names: Mapping[uuid.UUID, str]
     queue: int = 0
     sequence: int = 0
@@ -48,7 +48,7 @@ class Timing(NamedTuple):
 class Message(NamedTuple):
     """A request or a response."""
 
-    frame: Frame
+    frame: KeptFrame
     whole: bytes
     version: int
     body_at: int
@@ -74,7 +74,7 @@ class Row:
         "version",
     )
 
-    def __init__(self, origin: Origin, packed: PackedRow) -> None:
+    def __init__(self, origin: RowOrigin, packed: PackedRow) -> None:
         self.origin = origin
         (
             _,
@@ -165,7 +165,7 @@ class Row:
         return self.origin.kind == IDLE_KIND
 
     @property
-    def cause(self) -> Cause:
+    def cause(self) -> ClosingCause:
         """Why the answer was lost or never made, or why the connection was closed."""
         return self.origin.cause
 
@@ -203,24 +203,24 @@ class Row:
         return self._rare.session_size
 
     @property
-    def request_frame(self) -> Frame | None:
+    def request_frame(self) -> KeptFrame | None:
         if self.api_key < 0:
             return None
         gaps = self._rare.request_gaps
-        return Frame(Frame(self._request, gaps).size.to_bytes(SIZE_BYTES) + self._request, gaps)
+        return KeptFrame(KeptFrame(self._request, gaps).size.to_bytes(SIZE_BYTES) + self._request, gaps)
 
     @property
-    def response_frame(self) -> Frame | None:
-        return Frame(self._response, self._rare.response_gaps) if self._response else None
+    def response_frame(self) -> KeptFrame | None:
+        return KeptFrame(self._response, self._rare.response_gaps) if self._response else None
 
     @property
     def request_size(self) -> int:
         """The bytes on the wire."""
-        return 0 if self.api_key < 0 else SIZE_BYTES + Frame(self._request, self._rare.request_gaps).size
+        return 0 if self.api_key < 0 else SIZE_BYTES + KeptFrame(self._request, self._rare.request_gaps).size
 
     @property
     def response_size(self) -> int:
-        return Frame(self._response, self._rare.response_gaps).size
+        return KeptFrame(self._response, self._rare.response_gaps).size
 
     def request_prefix(self, end: int) -> bytes:
         """The kept request from its client id up to a position in the frame; empty if that has a gap."""
@@ -238,12 +238,12 @@ class Row:
     # --- decoded each time -----------------------------------------------------------------------
 
     @property
-    def request(self) -> Fields | None:
+    def request(self) -> MessageFields | None:
         """The request's fields; None if it was malformed."""
         return self._fields(is_response=False)
 
     @property
-    def response(self) -> Fields | None:
+    def response(self) -> MessageFields | None:
         """The response's fields, also if it was not delivered; None if there is none."""
         return self._fields(is_response=True)
 
@@ -278,14 +278,14 @@ class Row:
             pass
         return Message(frame, whole, version, body_at, decoded)
 
-    def spans(self, message: Message, *, is_response: bool) -> list[Span]:
+    def spans(self, message: Message, *, is_response: bool) -> list[FieldSpan]:
         """The fields of one of its messages with their places."""
         if message.decoded is None:
             return []
         layout = layout_of(self.api_key, message.version, is_response=is_response)
         return read_spans(layout, message.decoded, message.whole, message.body_at)[0]
 
-    def _fields(self, *, is_response: bool) -> Fields | None:
+    def _fields(self, *, is_response: bool) -> MessageFields | None:
         message = self.message(is_response=is_response)
         if message is None or message.decoded is None:
             return None

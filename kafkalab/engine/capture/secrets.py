@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from kafkalab.engine.broker.config_resources import ConfigResourceType
-from kafkalab.engine.capture.frames import Frame, Gap
-from kafkalab.engine.capture.spans import UNKNOWN_TAG, Span, all_spans, layout_of, read_spans
+from kafkalab.engine.capture.frames import Gap, KeptFrame
+from kafkalab.engine.capture.spans import UNKNOWN_TAG, FieldSpan, all_spans, layout_of, read_spans
 from kafkalab.engine.common.config.describe import is_sensitive_on_broker
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS
 from kafkalab.engine.protocol.apis import ApiKey
@@ -33,7 +33,7 @@ _SECRET_FIELDS: Final = frozenset({"auth_bytes", "salt", "salted_password", "hma
 _SOUNDS_SECRET: Final = re.compile(r"passw|passphrase|secret|jaas|token|credential|user\.info|private|keystore|[._-]key$", re.IGNORECASE)
 
 
-def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, message: Any, *, answers: Frame | None = None) -> Frame:
+def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, message: Any, *, answers: KeptFrame | None = None) -> KeptFrame:
     """A frame with gaps for its secrets.
 
     :param message: the decoded body.
@@ -49,14 +49,14 @@ def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, mess
     return _hiding(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
 
 
-def _hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> Frame:
+def _hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> KeptFrame:
     """A frame without these ranges, which are in order."""
     gaps: list[Gap] = [(start, end - start, True) for start, end in ranges if end > start]
     starts, ends = [0, *(end for _, end in ranges)], [*(start for start, _ in ranges), len(frame)]
-    return Frame(b"".join(frame[start:end] for start, end in zip(starts, ends, strict=True)), tuple(gaps))
+    return KeptFrame(b"".join(frame[start:end] for start, end in zip(starts, ends, strict=True)), tuple(gaps))
 
 
-def _secrets_of_request(api_key: int, spans: Sequence[Span]) -> Iterator[Span]:
+def _secrets_of_request(api_key: int, spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
     if api_key == ApiKey.ENVELOPE and int.from_bytes(spans[0].value[:2]) in WITH_SECRETS:
         yield spans[0]
     elif api_key in _SETS_CONFIGS:

@@ -18,7 +18,7 @@ UNKNOWN_TAG: Final = "unknown_tag"
 _UUID_BYTES: Final = 16
 
 
-class Span(NamedTuple):
+class FieldSpan(NamedTuple):
     """A field or an element of an array. A tagged field that is absent has no bytes."""
 
     field: FieldLayout
@@ -26,7 +26,7 @@ class Span(NamedTuple):
     start: int
     content: int  # where the value begins, after its length
     end: int
-    children: Sequence[Span] = ()
+    children: Sequence[FieldSpan] = ()
     is_array: bool = False
 
 
@@ -35,7 +35,7 @@ def layout_of(api_key: int, version: int, *, is_response: bool) -> Layout:
     return layout_of_schema((response_schema if is_response else request_schema)(api_key, version))
 
 
-def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list[Span], int]:
+def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list[FieldSpan], int]:
     """The fields of a message that was decoded from ``data`` at this position, and the position after it."""
     spans = []
     tagged = {}
@@ -52,26 +52,26 @@ def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list
             size, content = read_uvarint(data, content)
             if (known := tagged.pop(tag, None)) is None:
                 unknown = FieldLayout(name=f"tag_{tag}", kafka_type=UNKNOWN_TAG, tag=tag)
-                spans.append(Span(unknown, data[content : content + size], at, content, content + size))
+                spans.append(FieldSpan(unknown, data[content : content + size], at, content, content + size))
             else:
                 spans.append(_read_field(known, getattr(message, known.name), data, content, True)._replace(start=at))
             at = content + size
     return spans + [_absent(field, getattr(message, field.name), at) for field in tagged.values()], at
 
 
-def all_spans(spans: Sequence[Span]) -> Iterator[Span]:
+def all_spans(spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
     """The spans and those inside them, in the order of their bytes."""
     for span in spans:
         yield span
         yield from all_spans(span.children)
 
 
-def _absent(field: FieldLayout, value: Any, at: int) -> Span:
+def _absent(field: FieldLayout, value: Any, at: int) -> FieldSpan:
     parts = () if field.message is None or field.is_array or value is None else field.message.fields
-    return Span(field, value, at, at, at, [_absent(part, getattr(value, part.name), at) for part in parts], field.is_array)
+    return FieldSpan(field, value, at, at, at, [_absent(part, getattr(value, part.name), at) for part in parts], field.is_array)
 
 
-def _read_field(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> Span:
+def _read_field(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> FieldSpan:
     if not field.is_array:
         has_marker = field.message is not None and field.nullable
         return _read_value(field, value, data, at + has_marker, is_flexible)._replace(start=at)
@@ -80,20 +80,20 @@ def _read_field(field: FieldLayout, value: Any, data: bytes, at: int, is_flexibl
     for element in value or ():
         elements.append(_read_value(field, element, data, end, is_flexible))
         end = elements[-1].end
-    return Span(field, value, at, content, end, elements, True)
+    return FieldSpan(field, value, at, content, end, elements, True)
 
 
-def _read_value(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> Span:
+def _read_value(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> FieldSpan:
     kind = field.kafka_type
     if field.message is not None:
         children, end = ([], at) if value is None else read_spans(field.message, value, data, at)
-        return Span(field, value, at, at, end, children)
+        return FieldSpan(field, value, at, at, end, children)
     if kind == "uuid" or kind in FIXED_SIZE:
-        return Span(field, value, at, at, at + (_UUID_BYTES if kind == "uuid" else struct.calcsize(f">{FIXED_SIZE[kind]}")))
+        return FieldSpan(field, value, at, at, at + (_UUID_BYTES if kind == "uuid" else struct.calcsize(f">{FIXED_SIZE[kind]}")))
     if is_flexible:
         size, content = read_uvarint(data, at)
         size -= 1
     else:
         content = at + (2 if kind == "string" else 4)
         size = int.from_bytes(data[at:content], signed=True)
-    return Span(field, value, at, content, content + max(0, size))
+    return FieldSpan(field, value, at, content, content + max(0, size))

@@ -38,11 +38,11 @@ class Subjects(NamedTuple):
     transactional_id: str = ""
 
 
-class _Place(NamedTuple):
+class _NamePath(NamedTuple):
     field: str
     is_array: bool
     role: int
-    inner: tuple[_Place, ...] = ()
+    inner: tuple[_NamePath, ...] = ()
 
 
 def topic_name(topic_id: uuid.UUID, name_of: NameOf) -> str:
@@ -68,22 +68,22 @@ def subjects_of(api_key: int, version: int, request: Any, name_of: NameOf) -> Su
 
 
 @cache
-def _places_in_request(api_key: int, version: int) -> tuple[_Place, ...]:
+def _places_in_request(api_key: int, version: int) -> tuple[_NamePath, ...]:
     return _places(layout_of(api_key, version, is_response=False), of_topic=False)
 
 
-def _places(layout: Layout, *, of_topic: bool) -> tuple[_Place, ...]:
+def _places(layout: Layout, *, of_topic: bool) -> tuple[_NamePath, ...]:
     places = []
     for field in layout.fields:
         if field.message is not None:
             if field.is_array and (inner := _places(field.message, of_topic="topic" in field.name)):
-                places.append(_Place(field.name, True, -1, inner))
+                places.append(_NamePath(field.name, True, -1, inner))
         elif field.name in _ROLES or (of_topic and field.name == "name"):
-            places.append(_Place(field.name, field.is_array, _ROLES.get(field.name, TOPIC)))
+            places.append(_NamePath(field.name, field.is_array, _ROLES.get(field.name, TOPIC)))
     return tuple(places)
 
 
-def _collect(message: Any, places: tuple[_Place, ...], found: tuple[list[Any], ...]) -> None:
+def _collect(message: Any, places: tuple[_NamePath, ...], found: tuple[list[Any], ...]) -> None:
     for field, is_array, role, inner in places:
         if not (value := getattr(message, field)):
             continue

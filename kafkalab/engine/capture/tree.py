@@ -16,7 +16,7 @@ from kafkalab.engine.capture.fields import HIDDEN, NAME_FIELDS
 from kafkalab.engine.capture.frames import SIZE_BYTES
 from kafkalab.engine.capture.partitions import KeptBatch, batches_in
 from kafkalab.engine.capture.row import Message, Row
-from kafkalab.engine.capture.spans import Span
+from kafkalab.engine.capture.spans import FieldSpan
 from kafkalab.engine.capture.wording import LISTED_OFFSETS
 from kafkalab.engine.common.acls import AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config.definition import ConfigSource, ConfigType
@@ -79,13 +79,13 @@ class FieldNode(NamedTuple):
 def request_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's request, beginning with its header."""
     message = row.message(is_response=False)
-    return [] if message is None else _Tree(row, message, say, is_response=False).nodes()
+    return [] if message is None else _TreeBuilder(row, message, say, is_response=False).nodes()
 
 
 def response_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's response; empty if it has none."""
     message = row.message(is_response=True)
-    return [] if message is None else _Tree(row, message, say, is_response=True).nodes()
+    return [] if message is None else _TreeBuilder(row, message, say, is_response=True).nodes()
 
 
 def path_at(nodes: Sequence[FieldNode], position: int) -> list[FieldNode]:
@@ -119,7 +119,7 @@ def _time(value_ms: int) -> str:
         return ""
 
 
-class _Tree:
+class _TreeBuilder:
     def __init__(self, row: Row, message: Message, say: Voice, *, is_response: bool) -> None:
         self._is_response = is_response
         self._row = row
@@ -149,10 +149,10 @@ class _Tree:
             )
         return FieldNode("header", f"{self._row.api} v{self._message.version}", "", 0, body_at, fields)
 
-    def _fields(self, spans: Sequence[Span]) -> list[FieldNode]:
+    def _fields(self, spans: Sequence[FieldSpan]) -> list[FieldNode]:
         return [self._node(span.field.kafka_name, span) for span in spans if span.end > span.start]
 
-    def _node(self, name: str, span: Span) -> FieldNode:
+    def _node(self, name: str, span: FieldSpan) -> FieldNode:
         value, start, end = span.value, span.start, span.end
         if value is not None and span.is_array:
             elements = [self._node(name, one)._replace(name=f"[{index}]") for index, one in enumerate(span.children)]
@@ -205,7 +205,7 @@ class _Tree:
 
     # --- records ---------------------------------------------------------------------------------
 
-    def _record_set(self, name: str, span: Span) -> FieldNode:
+    def _record_set(self, name: str, span: FieldSpan) -> FieldNode:
         say = self._say
         batches, is_cut = batches_in(span.value)
         children = [self._batch(batch, span.content + batch.position) for batch in batches]

@@ -14,7 +14,7 @@ from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.requests import is_routine_error
-from kafkalab.engine.telemetry.ring import Cause, Delivery
+from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import Effect
 from kafkalab.engine.telemetry.wording.rules import applied_words
 from kafkalab.engine.telemetry.wording.voice import Voice
@@ -30,14 +30,14 @@ LISTED_OFFSETS: Final = {
 }
 """The special timestamps of ListOffsets."""
 _CAUSES: Final = {
-    Cause.CLIENT: translatable("closed by the client"),
-    Cause.RULE: translatable("closed by a rule"),
-    Cause.IDLE: translatable("closed after connections.max.idle.ms"),
-    Cause.REFUSED: translatable("refused by the broker"),
-    Cause.BROKER: translatable("closed by the broker"),
-    Cause.KILLED: translatable("the node was killed"),
-    Cause.STOPPED: translatable("the node was stopped"),
-    Cause.CRASHED: translatable("the node crashed"),
+    ClosingCause.CLIENT: translatable("closed by the client"),
+    ClosingCause.RULE: translatable("closed by a rule"),
+    ClosingCause.IDLE: translatable("closed after connections.max.idle.ms"),
+    ClosingCause.REFUSED: translatable("refused by the broker"),
+    ClosingCause.BROKER: translatable("closed by the broker"),
+    ClosingCause.KILLED: translatable("the node was killed"),
+    ClosingCause.STOPPED: translatable("the node was stopped"),
+    ClosingCause.CRASHED: translatable("the node crashed"),
 }
 _SILENCING: Final = (Effect.DROP_REQUEST, Effect.DROP_RESPONSE, Effect.CLOSE)
 
@@ -114,11 +114,11 @@ def time_spent(row: Row, say: Voice) -> list[tuple[str, float]]:
 def tone_of(row: Row) -> Tone:
     """How much attention a row deserves."""
     if row.kind != "request":
-        return "warning" if row.cause in (Cause.RULE, Cause.REFUSED, Cause.KILLED, Cause.CRASHED) else "quiet"
+        return "warning" if row.cause in (ClosingCause.RULE, ClosingCause.REFUSED, ClosingCause.KILLED, ClosingCause.CRASHED) else "quiet"
     if row.error_code and not is_routine_error(row.api, row.error):
         return "error"
     # A consumer that is closed leaves its last fetch behind.
-    is_left_behind = row.api_key == ApiKey.FETCH and row.cause is Cause.CLIENT
+    is_left_behind = row.api_key == ApiKey.FETCH and row.cause is ClosingCause.CLIENT
     if row.rule is not None or (row.delivery in (Delivery.LOST, Delivery.UNANSWERED, Delivery.SENDING) and not is_left_behind):
         return "warning"
     return "quiet" if row.is_idle else "plain"
@@ -144,7 +144,7 @@ def duration(value_ms: float, say: Voice) -> str:
 
 
 def _cause(row: Row, say: Voice) -> str:
-    if row.cause is Cause.RULE and row.rule is not None:
+    if row.cause is ClosingCause.RULE and row.rule is not None:
         return say.tr("closed by rule {id}").format(id=row.rule.rule_id)
     return say.tr(_CAUSES[row.cause])
 
@@ -161,7 +161,7 @@ def _undelivered(row: Row, say: Voice) -> str:
             return say.tr("no answer is sent with acks=0") if row.api_key == ApiKey.PRODUCE else say.tr("ok")
         case Delivery.LOST:
             return say.tr("not delivered: {cause}").format(cause=_cause(row, say))
-    if row.cause is Cause.RULE and row.rule is None:
+    if row.cause is ClosingCause.RULE and row.rule is None:
         return say.tr("never handled: a rule had cut off the connection")
     return say.tr("never answered: {cause}").format(cause=_cause(row, say))
 

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.faults.subjects import PARTITION_FIELDS, TOPIC_FIELDS, Subject
+from kafkalab.engine.faults.subjects import PARTITION_FIELDS, TOPIC_FIELDS, RuleSubject
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.layout import Layout, layout_of_schema
 from kafkalab.engine.protocol.schemas import response_schema
@@ -49,19 +49,19 @@ _BEFORE_LENGTH_BYTES: Final = 12
 _CONTROL: Final = 32
 
 
-def with_errors(api_key: ApiKey, version: int, response: Body, subjects: Sequence[Subject], error: Errors, message: str) -> Body | None:
+def with_errors(api_key: ApiKey, version: int, response: Body, subjects: Sequence[RuleSubject], error: Errors, message: str) -> Body | None:
     """The response with a failed row for each subject, added or in the place of its row. None if it has no rows for them."""
     if api_key not in BY_ROWS:
         return None
     return _marked(layout_of_schema(response_schema(api_key, version)), response, subjects, error, message)
 
 
-def _marked(layout: Layout, part: Body, subjects: Sequence[Subject], error: Errors, message: str) -> Body | None:
+def _marked(layout: Layout, part: Body, subjects: Sequence[RuleSubject], error: Errors, message: str) -> Body | None:
     for array in layout.fields:
         inner = array.message
         if not array.is_array or inner is None or not _has_errors(inner):
             continue
-        by_key: dict[tuple[str, Any], list[Subject]] = {}
+        by_key: dict[tuple[str, Any], list[RuleSubject]] = {}
         for subject in subjects:
             if key := _key(inner, subject):
                 by_key.setdefault(next(iter(key.items())), []).append(subject)
@@ -87,7 +87,7 @@ def _has_errors(layout: Layout) -> bool:
     return any(one.kafka_type == "error_code" or (one.message is not None and _has_errors(one.message)) for one in layout.fields)
 
 
-def _key(layout: Layout, subject: Subject) -> dict[str, Any]:
+def _key(layout: Layout, subject: RuleSubject) -> dict[str, Any]:
     """The fields that say what a row is about; the first one identifies the row. Empty if rows of this kind are not about the subject."""
     known = {
         **dict.fromkeys(PARTITION_FIELDS, subject.partition),

@@ -15,7 +15,7 @@ from kafkalab.engine.common.random_source import Random
 from kafkalab.engine.telemetry.rules import FieldValue, Rule, RuleState
 
 
-class Verdict(NamedTuple):
+class RuleVerdict(NamedTuple):
     """The book's answer to a node."""
 
     hit: RuleState | None
@@ -34,7 +34,7 @@ class Release(NamedTuple):
     error: Errors | None = None
 
 
-Referee = Callable[[tuple[int, ...], Callable[[Verdict], None]], None]
+Referee = Callable[[tuple[int, ...], Callable[[RuleVerdict], None]], None]
 """Takes the ids of the rules that a request matches, and calls back with the verdict, at once or later."""
 
 
@@ -73,7 +73,7 @@ class RuleBook:
         del self._chances[rule_id]
         return self._states.pop(rule_id)
 
-    def decide(self, matching: Collection[int]) -> Verdict:
+    def decide(self, matching: Collection[int]) -> RuleVerdict:
         """Count a request that matches these rules, and find the first that hits it."""
         hit = None
         for rule_id in sorted(matching):
@@ -86,4 +86,4 @@ class RuleBook:
                 hit = state
                 self._hits += 1
                 break
-        return Verdict(hit, self._hits, tuple(state for one in matching if (state := self._states.get(one)) and state.is_spent))
+        return RuleVerdict(hit, self._hits, tuple(state for one in matching if (state := self._states.get(one)) and state.is_spent))

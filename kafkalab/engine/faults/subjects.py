@@ -34,7 +34,7 @@ _ONLY_OF_GROUP: Final = ApiKey.CONSUMER_GROUP_HEARTBEAT
 """It lists topics only when they change."""
 
 
-class Subject(NamedTuple):
+class RuleSubject(NamedTuple):
     """One partition, topic, group or transactional id of a request, with the others that enclose it."""
 
     topic: str | None = None
@@ -64,29 +64,29 @@ class TopicNames(Protocol):
     def __call__(self, topic_id: uuid.UUID | None, /) -> str | None: ...
 
 
-def subjects_of(api_key: int, request: Mapping[str, Any], name_of: TopicNames) -> list[Subject]:
+def subjects_of(api_key: int, request: Mapping[str, Any], name_of: TopicNames) -> list[RuleSubject]:
     """All subjects of a request; one empty subject if it has none."""
-    found: list[Subject] = []
+    found: list[RuleSubject] = []
     if api_key == _ONLY_OF_GROUP:
-        return [Subject(group=request["group_id"])]
-    _sift(request, "", Subject(), name_of, lambda subject: bool(found.append(subject)))  # type: ignore[func-returns-value]
+        return [RuleSubject(group=request["group_id"])]
+    _sift(request, "", RuleSubject(), name_of, lambda subject: bool(found.append(subject)))  # type: ignore[func-returns-value]
     return found
 
 
-def without(request: Mapping[str, Any], subjects: Sequence[Subject], name_of: TopicNames) -> dict[str, Any] | None:
+def without(request: Mapping[str, Any], subjects: Sequence[RuleSubject], name_of: TopicNames) -> dict[str, Any] | None:
     """The request without some of its subjects; None if none is left."""
     taken = set(subjects)
-    rest: dict[str, Any] | None = _sift(request, "", Subject(), name_of, lambda subject: subject not in taken)
+    rest: dict[str, Any] | None = _sift(request, "", RuleSubject(), name_of, lambda subject: subject not in taken)
     return rest
 
 
-def named(subjects: Sequence[Subject]) -> str:
+def named(subjects: Sequence[RuleSubject]) -> str:
     """The first subjects as text: ``orders-0, orders-1``."""
     names = list(dict.fromkeys(filter(None, map(str, subjects))))
     return ", ".join(names[:SUBJECTS_NAMED_MAX] + ["…"] * (len(names) > SUBJECTS_NAMED_MAX))
 
 
-def _sift(part: Any, kind: str, outer: Subject, name_of: TopicNames, keeps: Callable[[Subject], bool]) -> Any:
+def _sift(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: Callable[[RuleSubject], bool]) -> Any:
     """A request or an element of one of its arrays, with the subjects that are kept; None if there are none."""
     if not isinstance(part, Mapping):
         return part if keeps(outer._replace(**{kind: part}) if kind else outer) else None

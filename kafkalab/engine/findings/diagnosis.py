@@ -9,7 +9,7 @@ from typing import ClassVar, Final
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import API_SPECS
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId, Severity
@@ -20,7 +20,7 @@ PROOFS_MAX: Final = 8
 NAMES_TOLD_MAX: Final = 4
 
 
-class Diagnosis:
+class ClientDiagnosis:
     """Detects one kind of mistake. A subclass sets the class attributes and overrides the methods that it needs."""
 
     kind: ClassVar[str]
@@ -40,7 +40,7 @@ class Diagnosis:
     reads_ruled: ClassVar[bool] = False
     """Whether it also gets the requests that a rule has hit."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         self.cluster = cluster
         self.findings: Recent[tuple[str, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
         self._unresolved: dict[tuple[str, str], str] = {}  # the texts of states that are over only because their client went silent

@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from operator import attrgetter
 from typing import Any
 
-from kafkalab.engine.findings.diagnosis import Diagnosis
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 from kafkalab.engine.findings.kinds import DIAGNOSES
 from kafkalab.engine.findings.sampling import Sampler, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import Level, LevelKey
@@ -23,10 +23,10 @@ _log = logging.getLogger(__name__)
 class Examiner:
     """Has no clock and no lock: its caller gives the time, from one thread at a time."""
 
-    def __init__(self, kinds: Sequence[type[Diagnosis]] = DIAGNOSES) -> None:
+    def __init__(self, kinds: Sequence[type[ClientDiagnosis]] = DIAGNOSES) -> None:
         self._kinds = kinds
         self._sampler = Sampler()
-        self._cluster = ClusterView()
+        self._cluster = ClusterMirror()
         self._has_failed: set[str] = set()
         self.clear()
 
@@ -39,7 +39,7 @@ class Examiner:
         """Forget all findings, and what they were made from."""
         self._cluster.forget_faults()
         self._diagnoses = [kind(self._cluster) for kind in self._kinds]
-        self._readers: defaultdict[int, list[Diagnosis]] = defaultdict(list)
+        self._readers: defaultdict[int, list[ClientDiagnosis]] = defaultdict(list)
         for diagnosis in self._diagnoses:
             for api in diagnosis.apis:
                 self._readers[api].append(diagnosis)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, waiting
-from kafkalab.engine.findings.diagnosis import Diagnosis
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 
-DIAGNOSES: Final[tuple[type[Diagnosis], ...]] = (
+DIAGNOSES: Final[tuple[type[ClientDiagnosis], ...]] = (
     *waiting.DIAGNOSES,
     *reading.DIAGNOSES,
     *membership.DIAGNOSES,

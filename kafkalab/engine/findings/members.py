@@ -17,7 +17,7 @@ HEARTBEATS: Final = (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT)
 
 
 @dataclass(slots=True, kw_only=True)
-class Member:
+class SeenMember:
     """A consumer in a group, of either protocol."""
 
     client_id: str
@@ -34,10 +34,10 @@ class Member:
     gone_ms: float = math.inf
 
 
-class Members(Recent[str, Member]):
+class Members(Recent[str, SeenMember]):
     """By member id. Those that have left stay until newer ones displace them."""
 
-    def of_client(self, client_id: str, at_ms: float) -> list[Member]:
+    def of_client(self, client_id: str, at_ms: float) -> list[SeenMember]:
         """The members with a client id that had not left at some time."""
         return [member for member in self.values() if member.client_id == client_id and at_ms < member.gone_ms]
 
@@ -57,7 +57,7 @@ class Members(Recent[str, Member]):
         if joins and seen.response is not None and not seen.row.error_code:
             member_id = seen.response.member_id or request.member_id
             before = self.get(member_id)
-            self[member_id] = Member(
+            self[member_id] = SeenMember(
                 client_id=seen.client_id,
                 group=request.group_id,
                 instance_id=request.group_instance_id if is_classic else request.instance_id,

@@ -17,7 +17,7 @@ from kafkalab.engine.capture.packing import CapturedConnection
 from kafkalab.engine.capture.partitions import PartitionFacts, partitions_of
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.findings.recent import Recent
-from kafkalab.engine.telemetry.ring import CONNECTION_KIND, Chunk, Cursor, RingUpdate
+from kafkalab.engine.telemetry.ring import CONNECTION_KIND, Cursor, RingUpdate, RowChunk
 
 ROWS_AT_ONCE_MAX: Final = 400
 ROWS_PER_SECOND: Final = 50
@@ -30,7 +30,7 @@ COMPRESSED_RECORDS_MAX: Final = 500
 """A larger batch is not decompressed for its first keys."""
 
 ConnectionId = tuple[int, float, int]
-_Entry = tuple[int, int, Chunk]
+_Entry = tuple[int, int, RowChunk]
 
 
 def connection_id(connection: CapturedConnection) -> ConnectionId:

@@ -8,7 +8,7 @@ from typing import Final
 
 from kafkalab.engine.capture.packing import CLOSED, CapturedConnection
 from kafkalab.engine.findings.libraries import library_of, spelled
-from kafkalab.engine.findings.members import Member, Members
+from kafkalab.engine.findings.members import Members, SeenMember
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.protocol.apis import ApiKey
@@ -21,7 +21,7 @@ _FAILURES: Final = (ev.NodeKilled, ev.NodeCrashed, ev.NodePaused)
 _DISTURBANCES: Final = (*_FAILURES, ev.NodeStopped, ev.NodeResumed, ev.BrokerFenced, ev.LinkHealed)
 
 
-class ClusterView:
+class ClusterMirror:
     """Mirrors the levels, and follows connections and members."""
 
     def __init__(self) -> None:
@@ -74,7 +74,7 @@ class ClusterView:
         }
         return found.pop() if len(found) == 1 else ""
 
-    def members_of(self, group: lv.GroupLevel) -> Iterator[tuple[lv.GroupMemberLevel, Member]]:
+    def members_of(self, group: lv.GroupLevel) -> Iterator[tuple[lv.GroupMemberLevel, SeenMember]]:
         """The members of a group that were seen joining."""
         return ((one, member) for one in group.members if (member := self.members.get(one.member_id)) is not None)
 

@@ -28,7 +28,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
 from kafkalab.engine.server.file_sender import FileSender, can_send_files
 from kafkalab.engine.server.tap import Tap
-from kafkalab.engine.telemetry.ring import Cause
+from kafkalab.engine.telemetry.ring import ClosingCause
 
 log = logging.getLogger(__name__)
 
@@ -274,7 +274,7 @@ class ServerConnection(asyncio.Protocol):
         log.info("connection %d of %s is dropped: %s", self._id, self.info.client_host, error)
         if self.tap is not None:
             # The sender has forgotten what it had not sent.
-            self.tap.closing(Cause.CLIENT if isinstance(error, ConnectionError) else Cause.BROKER)
+            self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
             self.tap.closed(None, is_reset=True)
         self.drop()
 
@@ -360,7 +360,7 @@ class ServerConnection(asyncio.Protocol):
 
     def _discard(self, data: bytes) -> None:
         if self.tap is not None:
-            self.tap.discard(data, Cause.RULE if self._is_silent else Cause.NONE)
+            self.tap.discard(data, ClosingCause.RULE if self._is_silent else ClosingCause.NONE)
 
     def _begin_requests(self, data: bytes) -> None:
         """Handle complete requests until one waits for its response; keep the rest."""
@@ -516,13 +516,13 @@ class ServerConnection(asyncio.Protocol):
     def close(self, reason: str, detail: str) -> None:
         """Close the connection because of invalid bytes. Earlier responses are still sent."""
         if self.tap is not None:
-            self.tap.closing(Cause.REFUSED, detail)
+            self.tap.closing(ClosingCause.REFUSED, detail)
         if self._transport is not None:
             self._listener.bad_input(self, reason, detail)
             self._router.errors.closed(self.info, self._request, detail)
         self.end()
 
-    def drop(self, cause: Cause = Cause.BROKER) -> None:
+    def drop(self, cause: ClosingCause = ClosingCause.BROKER) -> None:
         """Close the connection at once and drop unsent responses."""
         transport = self._transport or self._closing
         if self.tap is not None:
@@ -551,7 +551,7 @@ class ServerConnection(asyncio.Protocol):
         """Close the connection after everything that was written has been sent."""
         self._send_gathered()
         if self.tap is not None:
-            self.tap.closing(Cause.BROKER)
+            self.tap.closing(ClosingCause.BROKER)
             self.tap.abandoned()
         self._forget_waiting()
         transport, self._transport = self._transport, None

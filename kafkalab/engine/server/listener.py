@@ -20,7 +20,7 @@ from kafkalab.engine.server.connection_quotas import Gate
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.telemetry.events import BadInput
 from kafkalab.engine.telemetry.hub import TelemetrySink
-from kafkalab.engine.telemetry.ring import Cause
+from kafkalab.engine.telemetry.ring import ClosingCause
 
 BACKLOG: Final = 128
 IDLE_LOOK_MIN_MS: Final = 1_000.0
@@ -185,7 +185,7 @@ class Listener:
             elif connection.is_at_work:
                 connection.last_active_ms = now_ms
             else:
-                connection.drop(Cause.IDLE)
+                connection.drop(ClosingCause.IDLE)
         if self._connections:
             wait_ms = max(IDLE_LOOK_MIN_MS, oldest_ms + self._max_idle_ms - now_ms)
             self._idle_timer = self.clock.call_later(wait_ms, self._close_idle)
@@ -203,7 +203,7 @@ class Listener:
     def handshake_failed(self, connection: ServerConnection, error: HandshakeError) -> None:
         """Report why a client has not got in."""
         if connection.tap is not None:
-            connection.tap.closing(Cause.REFUSED, str(error))
+            connection.tap.closing(ClosingCause.REFUSED, str(error))
         self._failures.report(error, (connection.info.client_host, connection.info.client_port), connection.client_id)
 
     def _wrong_protocol(self, connection: ServerConnection, reason: Reason, what: str) -> None:

@@ -13,7 +13,7 @@ from kafkalab.engine.metadata.delta import MetadataDelta
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.tap import Tap, TappedConnection
-from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, Chunk
+from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, RowChunk
 
 BATCH_INTERVAL_MS: Final = 100.0
 CLOCK_STEP_MS: Final = 50.0
@@ -42,7 +42,7 @@ class NodeCapture:
         """Change what is captured, also on open connections."""
         self.flush()
         self.settings = settings
-        untapped: dict[int, list[Chunk]] = {}
+        untapped: dict[int, list[RowChunk]] = {}
         for connection in self._connections():
             tap = connection.tap or Tap(self, connection, is_new=False)
             connection.tap = tap if tap.is_wanted() else None
@@ -82,8 +82,8 @@ class NodeCapture:
             self._wall_offset_ms = wall_offset_ms
         taps, self._changed = self._changed, []
         names, self._new_topics = self._new_topics, {}
-        finished: list[Chunk] = []
-        unfinished: dict[int, list[Chunk]] = {}
+        finished: list[RowChunk] = []
+        unfinished: dict[int, list[RowChunk]] = {}
         for tap in taps:
             tap.is_changed = False
             if tap.is_attached:

@@ -13,7 +13,7 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
-from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
+from kafkalab.engine.faults.rule_book import Referee, Release, RuleVerdict
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -253,7 +253,7 @@ class NodeRunner:
         else:
             self._ready.set_result(None)
 
-    def _ask_referee(self, rule_ids: tuple[int, ...], take: Callable[[Verdict], None]) -> None:
+    def _ask_referee(self, rule_ids: tuple[int, ...], take: Callable[[RuleVerdict], None]) -> None:
         assert self.referee is not None, "a node with rules has a host"
         self.referee(rule_ids, lambda verdict: self._post(lambda: take(verdict)))
 

@@ -19,7 +19,7 @@ from typing import Any, Final, NamedTuple, Protocol
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.response_errors import find_errors
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
-from kafkalab.engine.capture.frames import SIZE_BYTES, Frame
+from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
 from kafkalab.engine.capture.keeping import FRAME_BYTES_MAX, decode, keep_request, keep_response
 from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare, pack
 from kafkalab.engine.capture.subjects import Subjects, subjects_of
@@ -28,7 +28,7 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX
-from kafkalab.engine.telemetry.ring import CONNECTION_KIND, IDLE_KIND, TROUBLE_KIND, CaptureSettings, Cause, Chunk, Delivery
+from kafkalab.engine.telemetry.ring import CONNECTION_KIND, IDLE_KIND, TROUBLE_KIND, CaptureSettings, ClosingCause, Delivery, RowChunk
 from kafkalab.engine.telemetry.rules import Effect
 
 log = logging.getLogger(__name__)
@@ -133,13 +133,13 @@ class Tap:
         self._cutter = Cutter()
         self._written: defaultdict[int, list[PackedRow]] = defaultdict(list)
         """Rows by kind whose answers were given to the transport."""
-        self._ended: defaultdict[tuple[int, Delivery, Cause], list[PackedRow]] = defaultdict(list)
+        self._ended: defaultdict[tuple[int, Delivery, ClosingCause], list[PackedRow]] = defaultdict(list)
         self._read_bytes = stats.bytes_out
         """What was sent before the client last sent something. After a reset, the rest counts as unread."""
         self._has_unsent = False
         self._final_bytes: int | None = None
         """What the client has got in all, once it can get no more."""
-        self._cause = Cause.NONE
+        self._cause = ClosingCause.NONE
         self._detail = ""
         self._is_closed = False
 
@@ -207,7 +207,7 @@ class Tap:
         now_ms = _monotonic() * 1000
         self._muted_ms = (now_ms, now_ms + duration_ms)
 
-    def discard(self, data: bytes, cause: Cause = Cause.NONE) -> None:
+    def discard(self, data: bytes, cause: ClosingCause = ClosingCause.NONE) -> None:
         """These bytes follow the last request, and will never be handled."""
         if not data or self._discarded is None or self._party is None:
             return
@@ -220,10 +220,10 @@ class Tap:
             self._discarded = None
         self._owner.changed(self)
 
-    def closing(self, cause: Cause, detail: str = "") -> None:
+    def closing(self, cause: ClosingCause, detail: str = "") -> None:
         """The connection is about to be closed. The first cause and the first detail count."""
-        if cause is Cause.BROKER and self._ctx is not None and self._ctx.rule is not None and self._ctx.rule.effect == Effect.CLOSE:
-            cause = Cause.RULE
+        if cause is ClosingCause.BROKER and self._ctx is not None and self._ctx.rule is not None and self._ctx.rule.effect == Effect.CLOSE:
+            cause = ClosingCause.RULE
         self._cause = self._cause or cause
         self._detail = self._detail or detail[:TEXT_KEPT_MAX]
 
@@ -232,7 +232,7 @@ class Tap:
         if self._is_closed:
             return
         self._is_closed = True
-        self.closing(Cause.CLIENT)
+        self.closing(ClosingCause.CLIENT)
         if self._final_bytes is None:
             taken = self._connection.taken_bytes()
             self._final_bytes = min(taken, self._read_bytes) if is_reset or (transport and was_reset(transport)) else taken
@@ -257,7 +257,7 @@ class Tap:
         """Whether the connection still has this tap."""
         return self._connection.tap is self
 
-    def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[Chunk], list[Chunk]]:
+    def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[RowChunk], list[RowChunk]]:
         """Take the rows that have ended, and show those that have not.
 
         :param is_routine: no reader waits for it. Requests that have only just queued are then left for the next time, since a busy
@@ -270,7 +270,7 @@ class Tap:
             self._owes_opening = False
             at_ms = connection.opened_ms
             opening: PackedRow = (0, 0, OPENED, 0, at_ms, at_ms, at_ms, at_ms, b"", b"", 0, (), ())
-            self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, Cause.NONE].append(opening)
+            self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, ClosingCause.NONE].append(opening)
         self._settle_written()
         finished = [chunk for fate, rows in self._ended.items() for chunk in pack(connection, *fate, rows)]
         self._ended.clear()
@@ -282,7 +282,9 @@ class Tap:
             # Without the cycle, both are freed at once.
             self._connection.tap = None
         unfinished = self._unfinished(with_queue=has_queue and not is_queue_new)
-        return finished, [chunk for kind, delivery, rows in unfinished for chunk in pack(connection, kind, delivery, Cause.NONE, rows)]
+        return finished, [
+            chunk for kind, delivery, rows in unfinished for chunk in pack(connection, kind, delivery, ClosingCause.NONE, rows)
+        ]
 
     # --- rows ------------------------------------------------------------------------------------
 
@@ -325,11 +327,11 @@ class Tap:
         if is_written:
             self._written[kind].append(row)
         elif chunks:
-            self._ended[kind, Delivery.LOST, self._cause or (Cause.RULE if ctx.rule else Cause.CLIENT)].append(row)
+            self._ended[kind, Delivery.LOST, self._cause or (ClosingCause.RULE if ctx.rule else ClosingCause.CLIENT)].append(row)
         elif asked.body_at == asked.frame_at or getattr(ctx.request, "acks", None) == 0:
-            self._ended[kind, Delivery.NOT_EXPECTED, Cause.NONE].append(row)
+            self._ended[kind, Delivery.NOT_EXPECTED, ClosingCause.NONE].append(row)
         else:
-            self._ended[kind, Delivery.UNANSWERED, self._cause or Cause.RULE].append(row)
+            self._ended[kind, Delivery.UNANSWERED, self._cause or ClosingCause.RULE].append(row)
 
     def _row(
         self, asked: _Asked, ctx: RequestContext | None, chunks: Sequence[Any] = (), body: Any = None, error_code: int = 0
@@ -342,7 +344,7 @@ class Tap:
             ctx.request if ctx is not None and is_original else decode(api_key, version, data, body_at) if body_at > frame_at else None
         )
         kept = keep_request(api_key, version, data, frame_at, body_at, request, self._cutter, now_ms)
-        response = Frame(b"")
+        response = KeptFrame(b"")
         if ctx is not None and chunks:
             on_controller = self._connection.is_on_controller
             response = keep_response(api_key, ctx.version, chunks, body, kept, self._cutter, now_ms, on_controller=on_controller)
@@ -396,9 +398,9 @@ class Tap:
         written, self._written = self._written, defaultdict(list)
         for kind, rows in written.items():
             sent = len(rows) if rows[-1][0] <= taken else sum(row[0] <= taken for row in rows)
-            self._ended[kind, Delivery.DELIVERED, Cause.NONE] += rows[:sent]
+            self._ended[kind, Delivery.DELIVERED, ClosingCause.NONE] += rows[:sent]
             if self._final_bytes is not None:
-                self._ended[kind, Delivery.LOST, self._cause or Cause.CLIENT] += rows[sent:]
+                self._ended[kind, Delivery.LOST, self._cause or ClosingCause.CLIENT] += rows[sent:]
             elif sent < len(rows):
                 self._written[kind] = rows[sent:]
         self._has_unsent = bool(self._written)

@@ -49,7 +49,7 @@ class Delivery(StrEnum):
     """A Produce with acks=0, or the row of a connection."""
 
 
-class Cause(StrEnum):
+class ClosingCause(StrEnum):
     """Why a connection was closed, and so why an answer was lost or never made."""
 
     NONE = ""
@@ -71,14 +71,14 @@ class CaptureSettings(NamedTuple):
     of_nodes: bool = False
 
 
-class Chunk(NamedTuple):
+class RowChunk(NamedTuple):
     """Rows of one connection with the same kind and fate; :mod:`kafkalab.engine.capture.packing` makes and reads ``packed``."""
 
     client: int  # a hash of the client id
     kind: int
     row_count: int
     delivery: Delivery
-    cause: Cause
+    cause: ClosingCause
     packed: bytes
     ended_ms: float = 0.0  # on the monotonic clock; set if the end of their node has ended the rows
 
@@ -87,8 +87,8 @@ class CapturedBatch(NamedTuple):
     """What one node has captured since its last batch."""
 
     node_id: int
-    finished: Sequence[Chunk]
-    unfinished: Mapping[int, Sequence[Chunk]]  # by connection; replaces the earlier ones
+    finished: Sequence[RowChunk]
+    unfinished: Mapping[int, Sequence[RowChunk]]  # by connection; replaces the earlier ones
     topic_names: Mapping[uuid.UUID, str]
     dropped: int = 0
 
@@ -104,8 +104,8 @@ class RingUpdate(NamedTuple):
     """What has changed in the ring since a cursor. After a cursor of another ring, or of this one before it was cleared: everything."""
 
     cursor: Cursor
-    finished: Sequence[tuple[int, int, Chunk]]  # sequence number, queue, chunk
-    unfinished: Sequence[Chunk]
+    finished: Sequence[tuple[int, int, RowChunk]]  # sequence number, queue, chunk
+    unfinished: Sequence[RowChunk]
     floors: Mapping[int, int]  # by queue: the sequence number of its newest dropped chunk
     topic_names: Mapping[uuid.UUID, str]
     since_ms: float  # on the monotonic clock: rows that began earlier were cleared
@@ -115,7 +115,7 @@ class RingUpdate(NamedTuple):
     has_nodes: bool
 
 
-def size_of(chunks: Iterable[Chunk]) -> int:
+def size_of(chunks: Iterable[RowChunk]) -> int:
     """The memory that chunks take."""
     return sum(len(chunk.packed) + CHUNK_OVERHEAD_BYTES for chunk in chunks)
 
@@ -128,14 +128,14 @@ class RequestRing:
         self._lock = threading.Lock()
         self.capacity_bytes = 0
         self._sequence = 0
-        self._unfinished: dict[tuple[int, int], Sequence[Chunk]] = {}
+        self._unfinished: dict[tuple[int, int], Sequence[RowChunk]] = {}
         self._topic_names: dict[uuid.UUID, tuple[int, str]] = {}
         self._begin(since_ms=0.0)
 
     def _begin(self, since_ms: float) -> None:
         self._id = uuid.uuid4().int
         self._since_ms = since_ms
-        self._chunks: dict[int, tuple[int, int, Chunk]] = {}
+        self._chunks: dict[int, tuple[int, int, RowChunk]] = {}
         self._queues: dict[int, deque[int]] = {}
         self._weights: dict[int, int] = {}
         self._floors: dict[int, int] = {}
@@ -171,7 +171,7 @@ class RequestRing:
             self._dropped += batch.dropped
             self._append(batch.finished)
 
-    def end_node(self, node_id: int, cause: Cause) -> None:
+    def end_node(self, node_id: int, cause: ClosingCause) -> None:
         """End the unfinished rows of a node that is gone, which closes its connections too."""
         now_ms = time.monotonic() * 1000
         fates = {Delivery.SENDING: Delivery.LOST, Delivery.NOT_EXPECTED: Delivery.NOT_EXPECTED}
@@ -202,7 +202,7 @@ class RequestRing:
                 has_nodes=self.settings.of_nodes,
             )
 
-    def _append(self, chunks: Iterable[Chunk]) -> None:
+    def _append(self, chunks: Iterable[RowChunk]) -> None:
         for chunk in chunks:
             if len(self._slots) >= CLIENT_IDS_KEPT_MAX:
                 self._slots.clear()
@@ -213,7 +213,7 @@ class RequestRing:
             self._count(queue, chunk, 1)
         self._make_room()
 
-    def _count(self, queue: int, chunk: Chunk, sign: int) -> None:
+    def _count(self, queue: int, chunk: RowChunk, sign: int) -> None:
         size_bytes = sign * (len(chunk.packed) + CHUNK_OVERHEAD_BYTES)
         self._size_bytes += size_bytes
         self._weights[queue] = self._weights.get(queue, 0) + size_bytes * (IDLE_WEIGHT if chunk.kind == IDLE_KIND else 1)

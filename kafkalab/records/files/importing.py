@@ -26,7 +26,7 @@ from kafkalab.records.formats.schema import brief
 from kafkalab.records.writing.producer import NewRecord
 from kafkalab.records.writing.sending import Records
 
-__all__ = ["ImportOptions", "RowLayout", "RecordFile", "Survey"]
+__all__ = ["ImportOptions", "RecordFile", "RowLayout", "Survey"]
 
 PREVIEW_RECORDS: Final = 20
 _LISTED_MAX: Final = 5

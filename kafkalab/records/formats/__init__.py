@@ -7,14 +7,14 @@ from kafkalab.records.formats.opening import decode_or_guess, open_format
 from kafkalab.records.formats.plain import guess
 
 __all__ = [
+    "Decoded",
+    "Format",
     "FormatChoice",
+    "FormatError",
     "FormatKind",
     "RegistryAddress",
     "automatic",
-    "open_format",
-    "Format",
-    "Decoded",
-    "FormatError",
     "decode_or_guess",
     "guess",
+    "open_format",
 ]

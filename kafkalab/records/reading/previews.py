@@ -13,7 +13,7 @@ from kafkalab.records.decoding import Decoder, Side, compact_json
 from kafkalab.records.exact_json import json_beginning, write_json
 from kafkalab.records.formats import guess
 from kafkalab.records.formats.base import Decoded
-from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, Row, ShownCell
+from kafkalab.records.reading.shown import CELL_CHARACTERS, TEXT_CHARACTERS, Content, Detail, JsonNode, ShownCell, ShownRow
 from kafkalab.records.record import ListedRecord
 from kafkalab.records.search.filters import unescaped
 from kafkalab.records.search.syntax import member_path
@@ -29,10 +29,10 @@ Marks = Sequence[tuple[str, Any]]
 _BREAKS: Final = re.compile(r"[\x00-\x1f\x85\u2028\u2029]\s*")
 
 
-def row_of(record: ListedRecord, decoder: Decoder, marks: Marks) -> Row:
+def row_of(record: ListedRecord, decoder: Decoder, marks: Marks) -> ShownRow:
     key, value = decoder.decode(record, "key"), decoder.decode(record, "value")
     headers = ", ".join(name if text is None else f"{name}={text}" for name, text in _header_texts(record))
-    return Row(
+    return ShownRow(
         record.partition,
         record.offset,
         record.timestamp_ms,

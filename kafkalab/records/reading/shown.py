@@ -18,7 +18,7 @@ class ShownCell(NamedTuple):
     after: str = ""
 
 
-class Row(NamedTuple):
+class ShownRow(NamedTuple):
     partition: int
     offset: int
     timestamp_ms: int

@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from kafkalab.testing.audit.faults import Fault
-from kafkalab.testing.audit.trial import Plan, Setup, run_once
-from kafkalab.testing.audit.verdicts import Case, Verdict, api_to_strike, judge, judge_baseline, not_applicable
+from kafkalab.testing.audit.trial import AuditSetup, TrialPlan, run_once
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case, api_to_strike, judge, judge_baseline, not_applicable
 
 
-def audit_cases(setup: Setup, faults: Sequence[Fault], interrupted: threading.Event, *, is_strict: bool = False) -> Iterator[Case]:
+def audit_cases(setup: AuditSetup, faults: Sequence[Fault], interrupted: threading.Event, *, is_strict: bool = False) -> Iterator[Case]:
     """Each case as soon as it is judged; only the first if the program fails without a fault. Raises what ``run_once`` raises.
 
     :param is_strict: a warning among its findings fails a case.
@@ -19,15 +19,17 @@ def audit_cases(setup: Setup, faults: Sequence[Fault], interrupted: threading.Ev
     baseline = run_once(setup, None, interrupted)
     first = judge_baseline(baseline)
     yield _failed_by_warning(first) if is_strict else first
-    if first.verdict is Verdict.FAILED:
+    if first.verdict is AuditVerdict.FAILED:
         return
     for fault in faults:
         api = api_to_strike(fault, baseline)
-        case = not_applicable(fault) if api is None else judge(fault, run_once(setup, Plan(fault, api, baseline), interrupted), baseline)
+        case = (
+            not_applicable(fault) if api is None else judge(fault, run_once(setup, TrialPlan(fault, api, baseline), interrupted), baseline)
+        )
         yield _failed_by_warning(case) if is_strict else case
 
 
 def _failed_by_warning(case: Case) -> Case:
-    if case.verdict is Verdict.FAILED or not any(finding.is_warning for finding in case.findings):
+    if case.verdict is AuditVerdict.FAILED or not any(finding.is_warning for finding in case.findings):
         return case
-    return replace(case, verdict=Verdict.FAILED, text=f"{case.text} With --strict, a warning fails the case.")
+    return replace(case, verdict=AuditVerdict.FAILED, text=f"{case.text} With --strict, a warning fails the case.")

@@ -11,7 +11,7 @@ from typing import Any, Final
 from xml.etree import ElementTree
 
 from kafkalab.engine.common.texts import one_line
-from kafkalab.testing.audit.verdicts import Case, Verdict
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 
 JSON_FORMAT: Final = 1
@@ -30,14 +30,14 @@ class Report:
     error: str = ""
     """Why the audit has no result: it was cut short, or no fault applied."""
 
-    def count(self, verdict: Verdict) -> int:
+    def count(self, verdict: AuditVerdict) -> int:
         return sum(case.verdict is verdict for case in self.cases)
 
     @property
     def summary(self) -> str:
         """Such as ``1 passed, 5 recovered, 3 not applicable``."""
         counts = Counter(case.verdict for case in self.cases)
-        return ", ".join(f"{counts[verdict]} {verdict}" for verdict in Verdict if counts[verdict])
+        return ", ".join(f"{counts[verdict]} {verdict}" for verdict in AuditVerdict if counts[verdict])
 
 
 def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
@@ -56,7 +56,7 @@ def as_json(report: Report) -> str:
     whole = {
         "format": JSON_FORMAT,
         "command": list(report.command),
-        "passed": not report.error and not report.count(Verdict.FAILED),
+        "passed": not report.error and not report.count(AuditVerdict.FAILED),
         "error": report.error or None,
         "cases": [_case_fields(case) for case in report.cases],
     }
@@ -67,17 +67,17 @@ def as_junit(report: Report) -> str:
     """A test case for each case, and one with an error if the audit has no result."""
     counts = {
         "tests": str(len(report.cases) + bool(report.error)),
-        "failures": str(report.count(Verdict.FAILED)),
+        "failures": str(report.count(AuditVerdict.FAILED)),
         "errors": str(int(bool(report.error))),
-        "skipped": str(report.count(Verdict.NOT_APPLICABLE)),
+        "skipped": str(report.count(AuditVerdict.NOT_APPLICABLE)),
         "time": f"{sum(map(_duration_s, report.cases)):.3f}",
     }
     root = ElementTree.Element("testsuites")
     suite = ElementTree.SubElement(root, "testsuite", {"name": one_line(f"kafkalab audit -- {shlex.join(report.command)}"), **counts})
     for case in report.cases:
         test = ElementTree.SubElement(suite, "testcase", classname=SUITE, name=case.name, time=f"{_duration_s(case):.3f}")
-        if case.verdict in (Verdict.FAILED, Verdict.NOT_APPLICABLE):
-            ElementTree.SubElement(test, "failure" if case.verdict is Verdict.FAILED else "skipped", message=one_line(case.text))
+        if case.verdict in (AuditVerdict.FAILED, AuditVerdict.NOT_APPLICABLE):
+            ElementTree.SubElement(test, "failure" if case.verdict is AuditVerdict.FAILED else "skipped", message=one_line(case.text))
         lines = [_headline(case), one_line(case.text), *map(str, case.findings)]
         ElementTree.SubElement(test, "system-out").text = "\n".join(lines)
         if case.output:
@@ -105,7 +105,7 @@ def _case_fields(case: Case) -> dict[str, Any]:
 def _headline(case: Case) -> str:
     if case.recovery_s is not None:
         return f"{case.verdict} after {case.recovery_s:.1f} s"
-    return case.verdict.upper() if case.verdict is Verdict.FAILED else case.verdict
+    return case.verdict.upper() if case.verdict is AuditVerdict.FAILED else case.verdict
 
 
 def _duration_s(case: Case) -> float:

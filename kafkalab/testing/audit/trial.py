@@ -34,7 +34,7 @@ class Interrupted(Exception):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Setup:
+class AuditSetup:
     """What all runs of an audit share."""
 
     options: ClusterOptions
@@ -47,7 +47,7 @@ class Setup:
     """How long the program may take to begin its work, and to recover."""
 
 
-class Plan(NamedTuple):
+class TrialPlan(NamedTuple):
     """A fault, the API that it strikes, and the run without a fault."""
 
     fault: Fault
@@ -55,7 +55,7 @@ class Plan(NamedTuple):
     baseline: Run
 
 
-def run_once(setup: Setup, plan: Plan | None, interrupted: threading.Event) -> Run:
+def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.Event) -> Run:
     """Run the program until its verdict is clear. Nothing of it or of the cluster stays.
 
     :raises HostError: when the cluster fails.
@@ -81,7 +81,7 @@ def run_once(setup: Setup, plan: Plan | None, interrupted: threading.Event) -> R
 class _Watch:
     """Follows the program's requests, and moves the fault on."""
 
-    def __init__(self, setup: Setup, plan: Plan | None, host: ClusterHost, tree: ProcessTree) -> None:
+    def __init__(self, setup: AuditSetup, plan: TrialPlan | None, host: ClusterHost, tree: ProcessTree) -> None:
         self._setup, self._plan, self._host, self._tree = setup, plan, host, tree
         self._history = RequestHistory(keeps_rows=False)
         self._progress = Progress()
@@ -166,7 +166,7 @@ class _Watch:
             findings=tuple(self._host.findings()),
         )
 
-    def _strike(self, plan: Plan, row: Row, now_ms: float) -> Strike:
+    def _strike(self, plan: TrialPlan, row: Row, now_ms: float) -> Strike:
         progress, fault = self._progress, plan.fault
         recovery_ms = None if progress.resumed_ms is None else progress.resumed_ms - progress.struck_ms
         if recovery_ms is not None and fault.repeats:

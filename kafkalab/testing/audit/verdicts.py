@@ -16,7 +16,7 @@ EARLY_SHARE: Final = 0.8
 """A program that outlasted the run without a fault has quit early if it ends within this part of that time."""
 
 
-class Verdict(StrEnum):
+class AuditVerdict(StrEnum):
     """The result of a case."""
 
     PASSED = "passed"
@@ -63,14 +63,14 @@ class Case:
     """A fault, or none, and what came of it."""
 
     name: str
-    verdict: Verdict
+    verdict: AuditVerdict
     text: str
     run: Run | None = None
     """None if the program was not started for it."""
 
     @property
     def recovery_s(self) -> float | None:
-        return self.run.strike.recovery_s if self.verdict is Verdict.RECOVERED and self.run and self.run.strike else None
+        return self.run.strike.recovery_s if self.verdict is AuditVerdict.RECOVERED and self.run and self.run.strike else None
 
     @property
     def findings(self) -> tuple[Finding, ...]:
@@ -79,7 +79,7 @@ class Case:
     @property
     def output(self) -> str:
         """What the program printed, if it has failed or stopped."""
-        return self.run.output if self.run and self.verdict in (Verdict.FAILED, Verdict.STOPPED) else ""
+        return self.run.output if self.run and self.verdict in (AuditVerdict.FAILED, AuditVerdict.STOPPED) else ""
 
 
 def judge_baseline(run: Run) -> Case:
@@ -95,8 +95,8 @@ def judge_baseline(run: Run) -> Case:
     elif not run.apis:
         text = f"The program connected, but did not produce, fetch or join a group, and {ending}."
     else:
-        return Case(NO_FAULT, Verdict.PASSED, f"The program {ending}.", run)
-    return Case(NO_FAULT, Verdict.FAILED, text, run)
+        return Case(NO_FAULT, AuditVerdict.PASSED, f"The program {ending}.", run)
+    return Case(NO_FAULT, AuditVerdict.FAILED, text, run)
 
 
 def api_to_strike(fault: Fault, baseline: Run) -> str | None:
@@ -108,7 +108,7 @@ def api_to_strike(fault: Fault, baseline: Run) -> str | None:
 
 def not_applicable(fault: Fault) -> Case:
     """The case of a fault without an API to strike."""
-    return Case(fault.name, Verdict.NOT_APPLICABLE, f"The program {fault.lack}.")
+    return Case(fault.name, AuditVerdict.NOT_APPLICABLE, f"The program {fault.lack}.")
 
 
 def judge(fault: Fault, run: Run, baseline: Run) -> Case:
@@ -117,36 +117,42 @@ def judge(fault: Fault, run: Run, baseline: Run) -> Case:
     return Case(fault.name, verdict, text if run.strike is None else f"{run.strike.text} {text}".rstrip(), run)
 
 
-def _without_strike(run: Run, baseline: Run) -> tuple[Verdict, str]:
+def _without_strike(run: Run, baseline: Run) -> tuple[AuditVerdict, str]:
     if run.status is not None:
-        return Verdict.FAILED if run.status else Verdict.NOT_APPLICABLE, f"The program {_exited(run)}, before the fault could strike."
+        return (
+            AuditVerdict.FAILED if run.status else AuditVerdict.NOT_APPLICABLE,
+            f"The program {_exited(run)}, before the fault could strike.",
+        )
     if baseline.status is not None:
-        return Verdict.FAILED, f"Before the fault could strike, the program hung. It was ended after {run.duration_s:.1f} s."
-    return Verdict.NOT_APPLICABLE, f"In {run.duration_s:.1f} s the program sent no request that the fault could strike."
+        return AuditVerdict.FAILED, f"Before the fault could strike, the program hung. It was ended after {run.duration_s:.1f} s."
+    return AuditVerdict.NOT_APPLICABLE, f"In {run.duration_s:.1f} s the program sent no request that the fault could strike."
 
 
-def _after_strike(fault: Fault, run: Run, strike: Strike, baseline: Run) -> tuple[Verdict, str]:
+def _after_strike(fault: Fault, run: Run, strike: Strike, baseline: Run) -> tuple[AuditVerdict, str]:
     later = f"{strike.watched_s:.1f} s after the fault"
     if run.status is None:
         if strike.recovery_s is None:
-            return Verdict.FAILED, f"The program did not {strike.work} again, and was ended {later}."
+            return AuditVerdict.FAILED, f"The program did not {strike.work} again, and was ended {later}."
         if baseline.status is not None:
-            return Verdict.FAILED, f"The program hung, and was ended {later}. Without a fault it ends after {baseline.duration_s:.1f} s."
+            return (
+                AuditVerdict.FAILED,
+                f"The program hung, and was ended {later}. Without a fault it ends after {baseline.duration_s:.1f} s.",
+            )
         if strike.missing:
-            return Verdict.FAILED, f"The program did not {' or '.join(sorted(strike.missing))} any more, and was ended {later}."
-        return Verdict.RECOVERED, ""
+            return AuditVerdict.FAILED, f"The program did not {' or '.join(sorted(strike.missing))} any more, and was ended {later}."
+        return AuditVerdict.RECOVERED, ""
     exited = f"The program exited with status {run.status}, {later}"
     if run.status:
         if fault.may_stop:
-            return Verdict.STOPPED, f"{exited}. A fenced producer may do that."
-        return Verdict.FAILED, f"{exited}."
+            return AuditVerdict.STOPPED, f"{exited}. A fenced producer may do that."
+        return AuditVerdict.FAILED, f"{exited}."
     if baseline.status is None and run.worked_s < EARLY_SHARE * baseline.worked_s:
-        return Verdict.FAILED, f"{exited}. Without a fault it keeps running."
+        return AuditVerdict.FAILED, f"{exited}. Without a fault it keeps running."
     if strike.recovery_s is not None:
-        return Verdict.RECOVERED, ""
+        return AuditVerdict.RECOVERED, ""
     if strike.work in WRITING:
-        return Verdict.FAILED, f"{exited}, although it did not {strike.work} again."
-    return Verdict.NOT_APPLICABLE, f"{exited}: too early to tell whether it would {strike.work} again."
+        return AuditVerdict.FAILED, f"{exited}, although it did not {strike.work} again."
+    return AuditVerdict.NOT_APPLICABLE, f"{exited}: too early to tell whether it would {strike.work} again."
 
 
 def _exited(run: Run) -> str:

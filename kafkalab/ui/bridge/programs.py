@@ -28,17 +28,17 @@ __all__ = [
     "PROGRAMS_MAX",
     "SECTIONS",
     "SETTINGS",
+    "ClientProgram",
     "Kind",
     "PartitionReport",
     "ProgramPreset",
-    "ClientProgram",
     "ProgramReport",
+    "ProgramSetting",
     "ProgramSpec",
     "ProgramState",
     "ProgramStatus",
     "Programs",
     "RecentRecord",
-    "ProgramSetting",
 ]
 
 PROGRAMS_MAX: Final = 32

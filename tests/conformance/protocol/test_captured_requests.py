@@ -19,7 +19,7 @@ from kafkalab.engine.capture.wording import answered, asked, line_of, time_spent
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.ring import Cause, Delivery
+from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.wording.voice import Voice
 from tests.support.clients.wire import METADATA, Wire, fetch, long_poll, produce
 from tests.support.waiting import wait_for
@@ -185,7 +185,7 @@ def test_a_paused_broker_does_not_deliver_to_a_client_that_has_gone(lab: Lab, wi
         wire.socket.close()
     finally:
         lab.resume(1)
-    assert closing(lab).cause is Cause.CLIENT
+    assert closing(lab).cause is ClosingCause.CLIENT
     until(lab, Delivery.DELIVERED, Delivery.LOST)
 
 
@@ -195,7 +195,7 @@ def test_requests_behind_an_answer_that_a_rule_has_dropped_are_never_handled(lab
         until(lab, Delivery.LOST, Delivery.UNANSWERED)
         wire.send(METADATA)
         dropped, *behind = until(lab, Delivery.LOST, Delivery.UNANSWERED, Delivery.UNANSWERED)
-    assert (answered(dropped, SAY), dropped.cause) == (f"offset 0; response dropped by rule {rule.id}", Cause.RULE)
+    assert (answered(dropped, SAY), dropped.cause) == (f"offset 0; response dropped by rule {rule.id}", ClosingCause.RULE)
     assert [answered(row, SAY) for row in behind] == ["never handled: a rule had cut off the connection"] * 2
 
 
@@ -245,7 +245,7 @@ def test_a_connection_that_is_refused_says_why(lab: Lab, wire: Wire, spoil: obje
     assert callable(spoil)
     wire.socket.sendall(spoil(wire.frame(METADATA)))
     row = closing(lab)
-    assert row.cause is Cause.REFUSED and reason in line_of(row)
+    assert row.cause is ClosingCause.REFUSED and reason in line_of(row)
     assert [one.kind for one in lab.requests(connections=True)] == ["opened", "closed"]
 
 
@@ -253,7 +253,13 @@ def test_a_malformed_request_keeps_only_its_header(lab: Lab, wire: Wire, topic: 
     frame = wire.frame(produce(topic, b"a"))[4:-20]
     wire.socket.sendall(len(frame).to_bytes(4) + frame + wire.frame(METADATA))
     row, behind = until(lab, Delivery.UNANSWERED, Delivery.UNANSWERED)
-    assert (row.api, row.request, row.request_size, row.cause, behind.api) == ("Produce", None, len(frame) + 4, Cause.REFUSED, "Metadata")
+    assert (row.api, row.request, row.request_size, row.cause, behind.api) == (
+        "Produce",
+        None,
+        len(frame) + 4,
+        ClosingCause.REFUSED,
+        "Metadata",
+    )
     assert row.request_frame is not None and row.request_frame.kept.endswith(b"pay-api")
 
 
@@ -304,7 +310,7 @@ def test_a_kill_ends_waiting_requests_and_connections(isolation: str) -> None:
         lab.kill(1)
         rows = lab.requests(connections=True)
     assert [answered(row, SAY) for row in rows[2:4]] == ["never answered: the node was killed"] * 2
-    assert (rows[-1].kind, rows[-1].cause) == ("closed", Cause.KILLED)
+    assert (rows[-1].kind, rows[-1].cause) == ("closed", ClosingCause.KILLED)
 
 
 def test_the_windows_process_follows_the_ring_of_its_cluster() -> None:

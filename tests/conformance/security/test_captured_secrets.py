@@ -15,7 +15,7 @@ from kafkalab.engine.capture.tree import request_tree, response_tree
 from kafkalab.engine.capture.wording import line_of
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.ring import Cause, Cursor
+from kafkalab.engine.telemetry.ring import ClosingCause, Cursor
 from kafkalab.engine.telemetry.wording.voice import Voice
 from tests.support.clients.wire import METADATA, Wire, long_poll
 from tests.support.clusters.secured_listeners import SECRET, password_of, server_settings
@@ -139,5 +139,5 @@ def test_answers_over_tls_are_delivered_although_the_client_closes_at_once() -> 
         closed = wait_for(
             lambda: lab.requests(where=f"connection:{row.connection.id} is:connection", connections=True)[1:] or None, "the end"
         )
-        assert (row.is_delivered, row.connection.principal, closed[0].cause) == (True, "User:admin", Cause.CLIENT)
+        assert (row.is_delivered, row.connection.principal, closed[0].cause) == (True, "User:admin", ClosingCause.CLIENT)
         assert config["sasl.password"].encode() not in kept(lab)

@@ -21,9 +21,9 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.faults.held_fields import apply_edits, fields_of, patience_of
 from kafkalab.engine.faults.network import CLIENTS
-from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
+from kafkalab.engine.faults.rule_book import Referee, Release, RuleVerdict
 from kafkalab.engine.faults.rule_checks import apis_of
-from kafkalab.engine.faults.subjects import Subject, named
+from kafkalab.engine.faults.subjects import RuleSubject, named
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -41,7 +41,7 @@ class _Waiting:
 
     request: InterceptedRequest
     rule_id: int
-    subjects: Sequence[Subject]
+    subjects: Sequence[RuleSubject]
     since_ms: float
     go_on: Callable[[], None]
     timer: Timer | None = None
@@ -154,7 +154,7 @@ class RuleGate:
         return {rule_id: rule for rule_id, rule in rules.items() if rule.from_nodes == is_node and rule.client in (None, ctx.client_id)}
 
     def _ask(self, rule_ids: tuple[int, ...], decided: Callable[[RuleState | None, int], None]) -> None:
-        def take(verdict: Verdict) -> None:
+        def take(verdict: RuleVerdict) -> None:
             if spent := {state.id: state for state in verdict.spent if state.id in self._states}:
                 self._states |= spent
                 self._arrange()
@@ -168,7 +168,7 @@ class RuleGate:
 
     # --- effects ---------------------------------------------------------------------------------
 
-    def _apply(self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[Subject]) -> None:
+    def _apply(self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[RuleSubject]) -> None:
         rule, services = hit.rule, request.services
         self._report(request.ctx, hit, number, subjects)
         wait = partial(self._wait, request, hit, number, subjects)
@@ -209,7 +209,7 @@ class RuleGate:
 
         self._ask(tuple(changed), decided)
 
-    def _report(self, ctx: RequestContext, hit: RuleState, number: int, subjects: Sequence[Subject]) -> None:
+    def _report(self, ctx: RequestContext, hit: RuleState, number: int, subjects: Sequence[RuleSubject]) -> None:
         applied = ctx.rule = AppliedRule(hit.id, hit.rule.effect.value, detail_of(hit.rule))
         if hit.hits <= HITS_TOLD_MAX or hit.rule.hold or str(hit.hits).rstrip("0") == "1":
             self._sink.emit(
@@ -228,7 +228,7 @@ class RuleGate:
     # --- requests that wait ----------------------------------------------------------------------
 
     def _wait(
-        self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[Subject], go_on: Callable[[], None]
+        self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[RuleSubject], go_on: Callable[[], None]
     ) -> None:
         if hit.id not in self._states:
             go_on()  # The rule was removed since the verdict.

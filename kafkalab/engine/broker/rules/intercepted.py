@@ -19,7 +19,7 @@ from kafkalab.engine.broker.services import BrokerServices, Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.faults.api_errors import is_of_request
 from kafkalab.engine.faults.responses import BY_ROWS, corrupted, with_errors
-from kafkalab.engine.faults.subjects import Subject, subjects_of, without
+from kafkalab.engine.faults.subjects import RuleSubject, subjects_of, without
 from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -66,19 +66,19 @@ class InterceptedRequest:
     # --- what it is about ----------------------------------------------------------------------
 
     @cached_property
-    def subjects(self) -> list[Subject]:
+    def subjects(self) -> list[RuleSubject]:
         """Its partitions, topics, groups and transactional ids, including those that it does not list."""
         ctx, body, image = self.ctx, self.body, self.services.image
         if ctx.api_key is ApiKey.METADATA and (body["topics"] is None or (ctx.version == 0 and not body["topics"])):
-            return [Subject(name, topic_id=topic.topic_id) for name, topic in image.topics_by_name.items()] or [Subject()]
+            return [RuleSubject(name, topic_id=topic.topic_id) for name, topic in image.topics_by_name.items()] or [RuleSubject()]
         listed = subjects_of(ctx.api_key, body, image.topic_name)
         if not self._is_incremental:
             return listed
         if not (items := self._session_items):
-            return [Subject()]  # The session is unknown, and so is what the client asks for.
+            return [RuleSubject()]  # The session is unknown, and so is what the client asks for.
         forgotten = subjects_of(ctx.api_key, {"topics": body["forgotten_topics_data"]}, image.topic_name)
-        found = dict.fromkeys([*(Subject(item.key[0] or None, item.key[1], topic_id=item.topic_id) for item in items), *listed])
-        return [subject for subject in found if subject.partition is not None and subject not in forgotten] or [Subject()]
+        found = dict.fromkeys([*(RuleSubject(item.key[0] or None, item.key[1], topic_id=item.topic_id) for item in items), *listed])
+        return [subject for subject in found if subject.partition is not None and subject not in forgotten] or [RuleSubject()]
 
     @property
     def _is_incremental(self) -> bool:
@@ -90,14 +90,14 @@ class InterceptedRequest:
             return ()
         return cast(BrokerServices, self.services).replica_manager.sessions.items_of(self.body["session_id"])
 
-    def matched(self, rule: Rule) -> list[Subject]:
+    def matched(self, rule: Rule) -> list[RuleSubject]:
         """The subjects that a rule asks for; empty if there is none, or if its effect cannot be had with this request."""
         subjects = [subject for subject in self.subjects if subject.fits(rule)]
         effect = rule.effect
         if subjects and rule.error is not None:
             api_key, error = self.ctx.api_key, Errors[rule.error]
             if api_key in BY_ROWS and not is_of_request(api_key, error):
-                return [subject for subject in subjects if subject != Subject()]
+                return [subject for subject in subjects if subject != RuleSubject()]
             # Some old versions have no field for an error.
             return subjects if find_errors(api_key, self.ctx.version, self._error_response(error)) else []
         if effect is Effect.DROP_RESPONSE and self.body.get("acks") == 0:
@@ -143,10 +143,10 @@ class InterceptedRequest:
             response = {**response, "throttle_time": max(duration_ms, response.get("throttle_time", 0))}
         self.respond(response)
 
-    def fail(self, subjects: Sequence[Subject], error: Errors, *, after_work: bool = False) -> None:
+    def fail(self, subjects: Sequence[RuleSubject], error: Errors, *, after_work: bool = False) -> None:
         """Answer with an error for these subjects, or for all if the response has one error only. The others are handled."""
         ctx = self.ctx
-        rows = [Subject(group=subject.group) for subject in subjects] if is_of_request(ctx.api_key, error) else subjects
+        rows = [RuleSubject(group=subject.group) for subject in subjects] if is_of_request(ctx.api_key, error) else subjects
         only_errors = with_errors(ctx.api_key, ctx.version, {}, rows, error, MESSAGE) if self._on_broker else None
 
         def answer(response: Body | None) -> None:
@@ -181,19 +181,19 @@ class InterceptedRequest:
         _, error_response = (BROKER_HANDLERS if self._on_broker else CONTROLLER_HANDLERS)[self.ctx.api_key]
         return error_response(self._decoded, error, MESSAGE, self.ctx.version)
 
-    def _forget_sent(self, subjects: Sequence[Subject]) -> None:
+    def _forget_sent(self, subjects: Sequence[RuleSubject]) -> None:
         """Let the next response of a fetch session have these partitions, whose rows the client does not get now."""
         failed = {(subject.topic, subject.partition) for subject in subjects}
         for item in self._session_items:
             if item.key in failed:
                 item.sent_high_watermark = -1
 
-    def with_corrupt_batch(self, response: Body, rule: Rule) -> tuple[Body, Subject] | None:
+    def with_corrupt_batch(self, response: Body, rule: Rule) -> tuple[Body, RuleSubject] | None:
         """A fetch's response with a corrupted copy of the first batch that the rule asks for, and its partition; None without one."""
         for topic_at, topic in enumerate(response.get("responses", ())):
             name = topic.get("topic") or self.services.image.topic_name(topic.get("topic_id"))
             for at, row in enumerate(topic["partitions"]):
-                subject = Subject(name, row["partition_index"])
+                subject = RuleSubject(name, row["partition_index"])
                 if subject.fits(rule) and (records := corrupted(_read(row.get("records")))) is not None:
                     topics, rows = list(response["responses"]), list(topic["partitions"])
                     rows[at] = {**row, "records": records}

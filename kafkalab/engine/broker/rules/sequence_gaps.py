@@ -13,7 +13,7 @@ from typing import Final
 
 from kafkalab.engine.broker.rules.intercepted import InterceptedRequest
 from kafkalab.engine.common.time import Clock, Timer
-from kafkalab.engine.faults.subjects import Subject
+from kafkalab.engine.faults.subjects import RuleSubject
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import HEADER_BYTES, read_header
 
@@ -38,14 +38,14 @@ class SequenceGaps:
     def __bool__(self) -> bool:
         return bool(self._gaps)
 
-    def refused(self, request: InterceptedRequest, subjects: Sequence[Subject]) -> None:
+    def refused(self, request: InterceptedRequest, subjects: Sequence[RuleSubject]) -> None:
         """A rule keeps these partitions of a request from being handled."""
         for subject, key, sequence in _batches(request):
             if sequence == 0 and subject in subjects and key not in self._gaps:
                 self._gaps[key] = self._clock.call_later(GAP_KEPT_MS, partial(self._close, key))
                 self._changed()
 
-    def behind_gaps(self, request: InterceptedRequest) -> list[Subject]:
+    def behind_gaps(self, request: InterceptedRequest) -> list[RuleSubject]:
         """The partitions of a request whose batches must be refused. The retry of a first batch closes its gap."""
         behind = []
         for subject, key, sequence in _batches(request) if self._gaps else ():
@@ -60,7 +60,7 @@ class SequenceGaps:
         self._changed()
 
 
-def _batches(request: InterceptedRequest) -> Iterator[tuple[Subject, _Key, int]]:
+def _batches(request: InterceptedRequest) -> Iterator[tuple[RuleSubject, _Key, int]]:
     """The batches of idempotent producers in a request, with their first sequence numbers."""
     if request.ctx.api_key is not ApiKey.PRODUCE:
         return

@@ -8,7 +8,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from kafkalab.engine.telemetry.ring import CapturedBatch, Chunk, size_of
+from kafkalab.engine.telemetry.ring import CapturedBatch, RowChunk, size_of
 
 WAITING_BYTES_MAX: Final = 32_000_000
 """While the host does not read, as at a debugger's breakpoint, older rows are dropped beyond this."""
@@ -28,8 +28,8 @@ class BatchRelay:
         self._thread.start()
 
     def _empty(self) -> None:
-        self._finished: deque[Chunk] = deque()
-        self._unfinished: dict[int, Sequence[Chunk]] = {}
+        self._finished: deque[RowChunk] = deque()
+        self._unfinished: dict[int, Sequence[RowChunk]] = {}
         self._topic_names: dict[uuid.UUID, str] = {}
         self._size_bytes = self._dropped = 0
         self._is_empty = True

@@ -13,7 +13,7 @@ from kafkalab.engine.cluster.nodes.batch_relay import BatchRelay
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.cluster.processes.frames import RemoteCall
 from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
-from kafkalab.engine.faults.rule_book import Verdict
+from kafkalab.engine.faults.rule_book import RuleVerdict
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -33,14 +33,14 @@ class _RemoteReferee:
     def __init__(self, link: ParentLink) -> None:
         self._link = link
         self._numbers = itertools.count()
-        self._open: dict[int, Callable[[Verdict], None]] = {}
+        self._open: dict[int, Callable[[RuleVerdict], None]] = {}
 
-    def ask(self, rule_ids: tuple[int, ...], take: Callable[[Verdict], None]) -> None:
+    def ask(self, rule_ids: tuple[int, ...], take: Callable[[RuleVerdict], None]) -> None:
         question = next(self._numbers)
         self._open[question] = take
         self._link.send("matched", (question, rule_ids))
 
-    def verdict(self, question: int, verdict: Verdict) -> None:
+    def verdict(self, question: int, verdict: RuleVerdict) -> None:
         self._open.pop(question)(verdict)
 
 

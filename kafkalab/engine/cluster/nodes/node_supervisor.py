@@ -35,7 +35,7 @@ from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey
-from kafkalab.engine.telemetry.ring import CapturedBatch, Cause
+from kafkalab.engine.telemetry.ring import CapturedBatch, ClosingCause
 
 _log = logging.getLogger(__name__)
 
@@ -60,7 +60,7 @@ class RunState(StrEnum):
 
 
 DOWN: Final = frozenset({RunState.NEW, RunState.STOPPED, RunState.KILLED, RunState.CRASHED})
-_CAUSES: Final = {RunState.KILLED: Cause.KILLED, RunState.STOPPED: Cause.STOPPED}
+_CAUSES: Final = {RunState.KILLED: ClosingCause.KILLED, RunState.STOPPED: ClosingCause.STOPPED}
 
 
 class _NodeSink:
@@ -442,7 +442,7 @@ class NodeSupervisor:
                 return
             if node.sink is not None:
                 node.sink.close()
-            self._hub.requests.end_node(node.plan.node_id, _CAUSES.get(node.state, Cause.CRASHED))
+            self._hub.requests.end_node(node.plan.node_id, _CAUSES.get(node.state, ClosingCause.CRASHED))
             self._hub.forget(keys_of_node(node.plan.node_id, self._hub.levels()))
             if not self._closing.is_set():
                 self._hold_ports(node)

@@ -17,7 +17,7 @@ from kafkalab.engine.cluster.processes.child_process import ChildEnded, ChildPro
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
-from kafkalab.engine.faults.rule_book import Referee, Release, Verdict
+from kafkalab.engine.faults.rule_book import Referee, Release, RuleVerdict
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_runner import FILES_WAIT_S
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
@@ -210,7 +210,7 @@ class ProcessRunner:
         assert self.referee is not None, "a node with rules has a host"
         self.referee(rule_ids, partial(self._tell_verdict, question))
 
-    def _tell_verdict(self, question: int, verdict: Verdict) -> None:
+    def _tell_verdict(self, question: int, verdict: RuleVerdict) -> None:
         self._call("verdict", question, verdict)
 
     def _pass_on(self, events: list[Any], levels: Mapping[Any, Any], dropped: int) -> None:

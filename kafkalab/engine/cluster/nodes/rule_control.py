@@ -12,7 +12,7 @@ from typing import Any, Final, Self
 
 from kafkalab.engine.cluster.errors import HostError, RuleRefused
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.faults.rule_book import RuleBook, Verdict
+from kafkalab.engine.faults.rule_book import RuleBook, RuleVerdict
 from kafkalab.engine.faults.rule_checks import InvalidRule
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, RulesKey
@@ -93,7 +93,7 @@ class RuleControl:
                 for state in self._book.states:
                     self._remove(state)
 
-    def decide(self, rule_ids: tuple[int, ...], answer: Callable[[Verdict], None]) -> None:
+    def decide(self, rule_ids: tuple[int, ...], answer: Callable[[RuleVerdict], None]) -> None:
         """The referee of all nodes. A hit is counted before its node learns of it."""
         with self._counted:
             verdict = self._book.decide(rule_ids)

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.findings.diagnosis import Diagnosis, seconds
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis, seconds
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged, TopicDeleted
 from kafkalab.engine.telemetry.findings import RequestId, Severity
@@ -23,7 +23,7 @@ class _Sent(NamedTuple):
     request: RequestId
 
 
-class NeverCommits(Diagnosis):
+class NeverCommits(ClientDiagnosis):
     """A member gets records, and no client commits for its group."""
 
     kind = "never-commits"
@@ -38,7 +38,7 @@ class NeverCommits(Diagnosis):
     COMMITS_WITHIN_MS: Final = 15_000
     """Three times the usual interval of automatic commits."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._committing: Recent[str, None] = Recent()
         self._sent: Recent[tuple[str, str], _Sent] = Recent(200)  # the first records, by client id and group
@@ -73,12 +73,12 @@ class NeverCommits(Diagnosis):
 
 
 @dataclass(slots=True)
-class _Run:
+class _CommitRun:
     first_ms: float
     commits: int = 0
 
 
-class CommitsEachRecord(Diagnosis):
+class CommitsEachRecord(ClientDiagnosis):
     """Many commits in a short time, each one record further."""
 
     kind = "commits-each-record"
@@ -90,10 +90,10 @@ class CommitsEachRecord(Diagnosis):
     COMMITS_MIN: Final = 20
     SPACING_MS_MAX: Final = 500
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._offsets: Recent[tuple[ConnectionId, str, int], int] = Recent()
-        self._runs: Recent[ConnectionId, _Run] = Recent()
+        self._runs: Recent[ConnectionId, _CommitRun] = Recent()
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.error_code or not seen.row.groups:
@@ -109,7 +109,7 @@ class CommitsEachRecord(Diagnosis):
             or not 0 <= advance <= seen.weight
             or seen.at_ms - run.first_ms > max(run.commits, self.COMMITS_MIN) * self.SPACING_MS_MAX
         ):
-            self._runs[seen.connection] = _Run(seen.at_ms)
+            self._runs[seen.connection] = _CommitRun(seen.at_ms)
             return
         run.commits += advance
         if advance and run.commits >= self.COMMITS_MIN:
@@ -126,7 +126,7 @@ class _Commit(NamedTuple):
     request: RequestId
 
 
-class CommitsBackwards(Diagnosis):
+class CommitsBackwards(ClientDiagnosis):
     """A member commits a lower offset than its group had. A tool that resets offsets is no member."""
 
     kind = "commits-backwards"
@@ -138,7 +138,7 @@ class CommitsBackwards(Diagnosis):
     CALM_MS_MIN: Final = 60_000
     """After a failover, librdkafka itself may repeat an old commit after a newer one."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._commits: Recent[tuple[str, str, int], _Commit] = Recent(10_000)
         self._void_ms: Recent[tuple[str, str], float] = Recent()  # until when the commits of a group or a topic no longer count

@@ -12,26 +12,26 @@ from kafkalab.engine.capture.packing import CLOSED, OPENED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.findings.bursts import Bursts, family_of
-from kafkalab.engine.findings.diagnosis import Diagnosis, seconds
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis, seconds
 from kafkalab.engine.findings.libraries import KAFKA_PYTHON, LIBRDKAFKA, SARAMA
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, PartitionKey, PartitionLevel
-from kafkalab.engine.telemetry.ring import Cause
+from kafkalab.engine.telemetry.ring import ClosingCause
 
 AFTERMATH_MS: Final = 10_000
 """For this long after a fault, healthy clients reconnect and ask for metadata as often as they can."""
 
 
-def _level_of(cluster: ClusterView, connection: ConnectionId) -> ConnectionLevel | None:
+def _level_of(cluster: ClusterMirror, connection: ConnectionId) -> ConnectionLevel | None:
     level = cluster.levels.get(ConnectionKey(connection[0], connection[2]))
     return level if isinstance(level, ConnectionLevel) else None
 
 
-class MetadataStorm(Diagnosis):
+class MetadataStorm(ClientDiagnosis):
     """One connection asks for the same metadata again and again, although the answer has no error."""
 
     kind = "metadata-storm"
@@ -44,7 +44,7 @@ class MetadataStorm(Diagnosis):
     WARNING_FROM: Final = 500
     """A test that waits for a change, with a look every 50 ms, stays below."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._bursts = Bursts()
 
@@ -59,7 +59,7 @@ class MetadataStorm(Diagnosis):
             self.report(seen.client_id, text, proof=[burst.first, seen.id], severity=severity)
 
 
-class ReconnectStorm(Diagnosis):
+class ReconnectStorm(ClientDiagnosis):
     """Many short connections. A test suite with a client for each test looks the same, so only refused ones are a warning."""
 
     kind = "reconnect-storm"
@@ -70,16 +70,16 @@ class ReconnectStorm(Diagnosis):
     WINDOW_MS: Final = 10_000
     CONNECTIONS_MIN: Final = 50
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._bursts = Bursts()
 
     def on_request(self, seen: Seen) -> None:
         row, family = seen.row, family_of(seen.client_id)
         is_short = row.arrived_ms - row.connection.opened_ms <= self.WINDOW_MS
-        if not is_short or row.cause not in (Cause.CLIENT, Cause.REFUSED) or self.cluster.calm_ms < AFTERMATH_MS:
+        if not is_short or row.cause not in (ClosingCause.CLIENT, ClosingCause.REFUSED) or self.cluster.calm_ms < AFTERMATH_MS:
             return
-        is_refused = row.cause is Cause.REFUSED
+        is_refused = row.cause is ClosingCause.REFUSED
         burst = self._bursts.add((family, is_refused), seen, self.WINDOW_MS)
         if burst.count < self.CONNECTIONS_MIN:
             return
@@ -93,7 +93,7 @@ class ReconnectStorm(Diagnosis):
         )
 
 
-class LoginStorm(Diagnosis):
+class LoginStorm(ClientDiagnosis):
     """Logins that keep failing, or very many that succeed."""
 
     kind = "login-storm"
@@ -106,7 +106,7 @@ class LoginStorm(Diagnosis):
     FAILURES_WINDOW_MS: Final = 60_000
     FAILURES_MIN: Final = 5
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._logins = Bursts()
         self._failures = Bursts()
@@ -142,7 +142,7 @@ class _Open:
     requests: int = -1
 
 
-class LeakedConnections(Diagnosis):
+class LeakedConnections(ClientDiagnosis):
     """Many connections to one broker, nearly all unused. Consumers leave their bootstrap connections idle, but use others."""
 
     kind = "leaked-connections"
@@ -155,7 +155,7 @@ class LeakedConnections(Diagnosis):
     HINT_FROM: Final = 20
     WARNING_FROM: Final = 100
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._open: Recent[ConnectionId, _Open] = Recent(5_000)
         self._blamed: Recent[str, str] = Recent()  # the client id of the finding, by family
@@ -209,7 +209,7 @@ class _Refused:
     count: int = 0
 
 
-class FormerLeader(Diagnosis):
+class FormerLeader(ClientDiagnosis):
     """A client goes on sending a partition's requests to a broker that does not lead it."""
 
     kind = "former-leader"
@@ -220,7 +220,7 @@ class FormerLeader(Diagnosis):
     REFUSALS_MIN: Final = 10
     SPAN_MS_MIN: Final = 5_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._refused: Recent[tuple[str, int, str, int], _Refused] = Recent()
 
@@ -246,7 +246,7 @@ class FormerLeader(Diagnosis):
                 self.report(seen.client_id, text, subject=part.topic, topic=part.topic, proof=[refused.first, seen.id])
 
 
-class RemovedVersion(Diagnosis):
+class RemovedVersion(ClientDiagnosis):
     """A request has a version that Kafka 4.0 has removed (KIP-896)."""
 
     kind = "removed-version"
@@ -270,7 +270,7 @@ class RemovedVersion(Diagnosis):
         self.report(seen.client_id, text, subject=match[1], proof=[seen.id], advice=advice, setting=setting)
 
 
-class Throttled(Diagnosis):
+class ThrottledClient(ClientDiagnosis):
     """A quota slows a client down."""
 
     kind = "throttled"
@@ -286,7 +286,7 @@ class Throttled(Diagnosis):
     WINDOW_MS: Final = 60_000
     WARNING_FROM_MS: Final = 1_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._bursts = Bursts()
 
@@ -309,4 +309,4 @@ class Throttled(Diagnosis):
         self.report(seen.client_id, text, subject=quota, proof=[burst.first, seen.id], setting=quota, severity=severity)
 
 
-DIAGNOSES: Final = (MetadataStorm, ReconnectStorm, LoginStorm, LeakedConnections, FormerLeader, RemovedVersion, Throttled)
+DIAGNOSES: Final = (MetadataStorm, ReconnectStorm, LoginStorm, LeakedConnections, FormerLeader, RemovedVersion, ThrottledClient)

@@ -9,12 +9,12 @@ from typing import Final, NamedTuple
 from kafkalab.engine.capture.packing import CLOSED
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.findings.diagnosis import Diagnosis, listed, seconds
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis, listed, seconds
 from kafkalab.engine.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, LIBRDKAFKA
-from kafkalab.engine.findings.members import HEARTBEATS, Member
+from kafkalab.engine.findings.members import HEARTBEATS, SeenMember
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event, GroupStateChanged
 from kafkalab.engine.telemetry.findings import Finding, RequestId
@@ -26,13 +26,13 @@ HEARTBEAT_INTERVAL_MS: Final = 3_000
 """The default of all libraries."""
 
 
-def _removed(cluster: ClusterView, event: Event) -> list[tuple[MemberStep, Member]]:
+def _removed(cluster: ClusterMirror, event: Event) -> list[tuple[MemberStep, SeenMember]]:
     assert isinstance(event, RebalanceStepped)
     gone = (step for step in event.members if step.phase == "gone")
     return [(step, member) for step in gone if (member := cluster.members.get(step.member_id)) is not None]
 
 
-def _stopped_polling(cluster: ClusterView, member: Member) -> bool:
+def _stopped_polling(cluster: ClusterMirror, member: SeenMember) -> bool:
     """Whether a silent member has probably exceeded its poll interval: a static one does not leave then, but stops its heartbeats."""
     return (
         member.instance_id is not None
@@ -43,7 +43,7 @@ def _stopped_polling(cluster: ClusterView, member: Member) -> bool:
     )
 
 
-class _Removal(Diagnosis):
+class _Removal(ClientDiagnosis):
     """A member has lost its place. That holds while it is connected and has not joined again."""
 
     def still_holds(self, finding: Finding) -> bool:
@@ -53,7 +53,7 @@ class _Removal(Diagnosis):
 
 
 class _Leave(NamedTuple):
-    member: Member
+    member: SeenMember
     at_ms: float
     request: RequestId
 
@@ -73,7 +73,7 @@ class MaxPollInterval(_Removal):
     JOINS_WITHIN_MS: Final = 500
     """The last poll may have come this long before the request to join."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._leaves: Recent[str, _Leave] = Recent(200)
 
@@ -135,7 +135,7 @@ class MaxPollInterval(_Removal):
         ):
             self._leaves[member_id] = _Leave(member, seen.at_ms, seen.id)
 
-    def _tells_interval(self, member: Member) -> bool:
+    def _tells_interval(self, member: SeenMember) -> bool:
         return self.cluster.library(member.client_id) in _TELL_POLL_INTERVAL
 
     def _infer(self, member_id: str, *proof: RequestId) -> None:
@@ -148,7 +148,7 @@ class MaxPollInterval(_Removal):
             text = translatable("{client} left group {group} but kept running, probably because it did not poll within {setting}.")
         self._report(leave.member, text, leave.request, *proof)
 
-    def _report(self, member: Member, text: str, *proof: RequestId) -> None:
+    def _report(self, member: SeenMember, text: str, *proof: RequestId) -> None:
         client_id = member.client_id
         text = text.format(
             client=client_id, group=member.group, setting=self.spelled(client_id), limit=seconds(member.rebalance_timeout_ms)
@@ -195,7 +195,7 @@ class _Settled(NamedTuple):
     size: int
 
 
-class RebalanceLoop(Diagnosis):
+class RebalanceLoop(ClientDiagnosis):
     """A group comes back to the same size again and again. One that only grows or shrinks does not."""
 
     kind = "rebalance-loop"
@@ -207,7 +207,7 @@ class RebalanceLoop(Diagnosis):
     RETURNS_MIN: Final = 6
     CALM_MS_MIN: Final = 15_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._settled: Recent[str, deque[_Settled]] = Recent(200)
         self._causes: Recent[str, str] = Recent(200)
@@ -245,7 +245,7 @@ class RebalanceLoop(Diagnosis):
             self.report(client_id, text, subject=name, group=name, proof=proof, severity="hint", advice=advice, setting="")
 
 
-class SameInstanceId(Diagnosis):
+class SameInstanceId(ClientDiagnosis):
     """The coordinator refuses a static member, because another has its instance id."""
 
     kind = "same-instance-id"
@@ -270,7 +270,7 @@ class SameInstanceId(Diagnosis):
         self.report(seen.client_id, text, subject=group, group=group, proof=[*(twin.join for twin in twins[-1:]), seen.id])
 
 
-class DifferentSubscriptions(Diagnosis):
+class DifferentSubscriptions(ClientDiagnosis):
     """The members of a stable group subscribe to different topics."""
 
     kind = "different-subscriptions"

@@ -12,19 +12,19 @@ from kafkalab.engine.capture.partitions import PartitionFacts
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.findings.bursts import Bursts, family_of
-from kafkalab.engine.findings.diagnosis import Diagnosis
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, RulesKey
-from kafkalab.engine.telemetry.ring import Cause, Delivery
+from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import RuleChanged, RulesLevel
 
 
-class ProducerPerRecord(Diagnosis):
+class ProducerPerRecord(ClientDiagnosis):
     """Connection after connection carries one record and is closed."""
 
     kind = "producer-per-record"
@@ -36,7 +36,7 @@ class ProducerPerRecord(Diagnosis):
     WARNING_FROM: Final = 100
     """A test suite with a producer for each test looks the same, but seldom has so many on one topic."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._only: Recent[ConnectionId, tuple[str, RequestId] | None] = Recent()  # None: it has carried more than one record
         self._last_closed: Recent[tuple[str, str], tuple[int, float]] = Recent()  # node, and when on the monotonic clock
@@ -47,7 +47,7 @@ class ProducerPerRecord(Diagnosis):
         if row.api_key == ApiKey.PRODUCE:
             is_only = seen.connection not in self._only and seen.weight == 1 and sum(part.record_count for part in seen.partitions) == 1
             self._only[seen.connection] = (row.topics[0], seen.id) if is_only else None
-        elif (only := self._only.pop(seen.connection, None)) is not None and row.cause is Cause.CLIENT:
+        elif (only := self._only.pop(seen.connection, None)) is not None and row.cause is ClosingCause.CLIENT:
             topic, request = only
             key = family, _ = family_of(seen.client_id), topic
             node_id, closed_ms = self._last_closed.get(key, (row.node_id, 0.0))
@@ -65,7 +65,7 @@ class ProducerPerRecord(Diagnosis):
                 self.report(burst.client_id, text, subject=topic, topic=topic, proof=[request, seen.id], severity=severity)
 
 
-class TinyBatches(Diagnosis):
+class TinyBatches(ClientDiagnosis):
     """Many small requests with about one record each. A trickle has nothing to batch, and is left alone."""
 
     kind = "tiny-batches"
@@ -79,7 +79,7 @@ class TinyBatches(Diagnosis):
     RECORDS_PER_REQUEST_MAX: Final = 1.5
     BYTES_PER_REQUEST_MAX: Final = 2_048
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._bursts = Bursts()
 
@@ -96,7 +96,7 @@ class TinyBatches(Diagnosis):
             self.report(seen.client_id, text, proof=[burst.first, seen.id])
 
 
-class _Write(NamedTuple):
+class _SeenWrite(NamedTuple):
     request: RequestId
     is_certain: bool  # the leader is known to have appended it
     is_excused: bool  # it came with a fault of the cluster
@@ -106,12 +106,12 @@ class _Write(NamedTuple):
 class _Unconfirmed:
     """What a client has written to a partition without hearing of success."""
 
-    write: _Write
+    write: _SeenWrite
     max_timestamp: int
     prints: Counter[int]
 
 
-class DuplicatesByRetry(Diagnosis):
+class DuplicatesByRetry(ClientDiagnosis):
     """A producer without a producer id sends records again, which the leader has or may have appended."""
 
     kind = "retries-without-idempotence"
@@ -124,7 +124,7 @@ class DuplicatesByRetry(Diagnosis):
     PRINTS_MAX: Final = 1_000
     _AFTER_APPEND: Final = (Errors.REQUEST_TIMED_OUT, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND)
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._unconfirmed: Recent[tuple[str, str, int], _Unconfirmed] = Recent(100)
         self._confirmed: Recent[tuple[str, str, int, int], tuple[float, RequestId]] = Recent()  # by checksum
@@ -158,31 +158,31 @@ class DuplicatesByRetry(Diagnosis):
                 self._confirmed[(*key, header.crc)] = (seen.at_ms, seen.id)
             elif (retry := self._confirmed.get((*key, header.crc))) is not None and retry[0] > seen.at_ms:
                 # A request that was kept waiting ends after its retry.
-                self._report(seen.client_id, part, header.record_count, write, _Write(retry[1], is_certain=True, is_excused=False))
+                self._report(seen.client_id, part, header.record_count, write, _SeenWrite(retry[1], is_certain=True, is_excused=False))
             elif earlier is None or not earlier.prints or len(earlier.prints) >= self.PRINTS_MAX:
                 self._unconfirmed[key] = _Unconfirmed(write, header.max_timestamp, self._prints(part))
             else:
                 earlier.write, earlier.max_timestamp = write, max(earlier.max_timestamp, header.max_timestamp)
                 earlier.prints += self._prints(part)
 
-    def _write(self, seen: Seen, part: PartitionFacts) -> _Write | None:
+    def _write(self, seen: Seen, part: PartitionFacts) -> _SeenWrite | None:
         """None if the leader has certainly not appended it."""
         row = seen.row
         is_certain = part.offset >= 0 and not part.error_code
         if row.rule is not None and not is_certain:
-            return _Write(seen.id, is_certain=True, is_excused=False) if self._after_work.get(row.rule.rule_id) else None
-        is_behind_a_loss = row.delivery is Delivery.UNANSWERED and row.cause is Cause.RULE
+            return _SeenWrite(seen.id, is_certain=True, is_excused=False) if self._after_work.get(row.rule.rule_id) else None
+        is_behind_a_loss = row.delivery is Delivery.UNANSWERED and row.cause is ClosingCause.RULE
         if is_behind_a_loss or (part.error_code and part.error_code not in self._AFTER_APPEND):
             return None
-        is_calm = row.cause is Cause.CLIENT and self.cluster.calm_ms > self.cluster.now_ms - seen.at_ms
-        return _Write(seen.id, is_certain, is_excused=row.rule is None and not is_calm)
+        is_calm = row.cause is ClosingCause.CLIENT and self.cluster.calm_ms > self.cluster.now_ms - seen.at_ms
+        return _SeenWrite(seen.id, is_certain, is_excused=row.rule is None and not is_calm)
 
     def _prints(self, part: PartitionFacts) -> Counter[int]:
         """One for each record, since librdkafka may put them into other batches when it retries."""
         records = islice(part.records(), self.PRINTS_MAX)
         return Counter([hash((record.timestamp, record.key, record.value)) for record in records] or [part.batches[0].header.crc])
 
-    def _report(self, client_id: str, part: PartitionFacts, count: int, first: _Write, retry: _Write) -> None:
+    def _report(self, client_id: str, part: PartitionFacts, count: int, first: _SeenWrite, retry: _SeenWrite) -> None:
         if not count:
             return
         totals = self._totals.setdefault((client_id, part.topic), Counter())
@@ -201,7 +201,7 @@ class DuplicatesByRetry(Diagnosis):
         self.report(client_id, text, subject=part.topic, topic=part.topic, proof=[first.request, retry.request], severity=severity)
 
 
-class AcksAllOnOneReplica(Diagnosis):
+class AcksAllOnOneReplica(ClientDiagnosis):
     """acks=all on a replicated topic with min.insync.replicas=1. Both are defaults, so it is said once, and while it matters."""
 
     kind = "acks-all-one-replica"
@@ -212,7 +212,7 @@ class AcksAllOnOneReplica(Diagnosis):
     lasts_ms = 5_000
     apis = (ApiKey.PRODUCE,)
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._told: Recent[tuple[str, str], str] = Recent()  # the client id of the finding, by family and topic
 
@@ -238,14 +238,14 @@ class AcksAllOnOneReplica(Diagnosis):
             self.report(self._told.setdefault(key, seen.client_id), text, subject=part.topic, topic=part.topic, proof=[seen.id])
 
 
-class _Start(NamedTuple):
+class _ProducerStart(NamedTuple):
     client_id: str
     producer_id: int
     epoch: int
     request: RequestId
 
 
-class FencedByTwin(Diagnosis):
+class FencedByTwin(ClientDiagnosis):
     """A producer is refused with an epoch from before the start of another. A timeout or a restart alone does not lead here."""
 
     kind = "fenced-by-twin"
@@ -258,9 +258,9 @@ class FencedByTwin(Diagnosis):
     )
     _FENCED: Final = (Errors.PRODUCER_FENCED, Errors.INVALID_PRODUCER_EPOCH)
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._starts: Recent[str, _Start] = Recent()
+        self._starts: Recent[str, _ProducerStart] = Recent()
 
     def on_request(self, seen: Seen) -> None:
         row, name = seen.row, seen.row.transactional_id
@@ -276,7 +276,7 @@ class FencedByTwin(Diagnosis):
                 self.report(seen.client_id, text, subject=name, proof=[twin.request, seen.id])
         # A producer that raises its own epoch names its producer id.
         elif row.api_key == ApiKey.INIT_PRODUCER_ID and not row.error_code and seen.response is not None and _producer_of(seen)[0] < 0:
-            self._starts[name] = _Start(seen.client_id, seen.response.producer_id, seen.response.producer_epoch, seen.id)
+            self._starts[name] = _ProducerStart(seen.client_id, seen.response.producer_id, seen.response.producer_epoch, seen.id)
 
 
 def _producer_of(seen: Seen) -> tuple[int, int]:

@@ -7,10 +7,10 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.findings.diagnosis import Diagnosis, seconds
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis, seconds
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import Deed, RequestId
 from kafkalab.engine.telemetry.levels import ReplicaLevel
@@ -30,7 +30,7 @@ class _Position(NamedTuple):
     request: RequestId
 
 
-class OpenTransaction(Diagnosis):
+class OpenTransaction(ClientDiagnosis):
     """A ``read_committed`` consumer stands at the first offset of an open transaction."""
 
     kind = "open-transaction"
@@ -44,7 +44,7 @@ class OpenTransaction(Diagnosis):
     """Every transaction holds readers back for a moment."""
     SILENT_MS_MAX: Final = 30_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._positions: Recent[_Reader, _Position] = Recent()
 
@@ -107,7 +107,7 @@ class _Start:
     end_offset: int = -1
 
 
-class BeganAtEnd(Diagnosis):
+class BeganAtEnd(ClientDiagnosis):
     """A consumer found no committed offset, asked for the end, and began there although the partition had records."""
 
     kind = "began-at-end"
@@ -119,7 +119,7 @@ class BeganAtEnd(Diagnosis):
     severity = "hint"
     apis = (ApiKey.OFFSET_FETCH, ApiKey.LIST_OFFSETS, ApiKey.FETCH)
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._starts: Recent[_Reader, _Start] = Recent()
         self._skipped: Recent[tuple[str, str, str], dict[int, int]] = Recent(100)  # by client id, group and topic, then by partition
@@ -165,7 +165,7 @@ class _Returns:
     times: int
 
 
-class SameOffset(Diagnosis):
+class SameOffset(ClientDiagnosis):
     """A consumer gets the records at one offset again and again."""
 
     kind = "same-offset"
@@ -175,7 +175,7 @@ class SameOffset(Diagnosis):
     apis = (ApiKey.FETCH,)
     TIMES_MIN: Final = 5
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._returns: Recent[tuple[ConnectionId, str, int], _Returns] = Recent()
 
@@ -203,7 +203,7 @@ class SameOffset(Diagnosis):
                 self.report(seen.client_id, text, subject=str(part), group=group, topic=part.topic, proof=[seen.id])
 
 
-class OffsetOutOfRange(Diagnosis):
+class OffsetOutOfRange(ClientDiagnosis):
     """A consumer asks for an offset that the partition does not have."""
 
     kind = "offset-out-of-range"

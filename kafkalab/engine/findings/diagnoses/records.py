@@ -12,11 +12,11 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.findings.diagnosis import Diagnosis
+from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 from kafkalab.engine.findings.libraries import LIBRDKAFKA, SARAMA
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.engine.telemetry.events import Event, PartitionsAdded, TopicDeleted
@@ -47,7 +47,7 @@ class _Spread:
     written_ms: float = 0.0
 
 
-class HotPartition(Diagnosis):
+class HotPartition(ClientDiagnosis):
     """One partition gets most of a topic's records. They are counted by offsets, since a sample of requests favours one broker."""
 
     kind = "hot-partition"
@@ -66,7 +66,7 @@ class HotPartition(Diagnosis):
     """Records without keys stay with one partition for a while on purpose, but not for so many requests and bytes."""
     LEVELS_LATE_MS: Final = 2_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._spreads: Recent[str, _Spread] = Recent(100)
 
@@ -154,7 +154,7 @@ class _Placed(NamedTuple):
     request: RequestId
 
 
-class KeyInTwoPartitions(Diagnosis):
+class KeyInTwoPartitions(ClientDiagnosis):
     """A key lands in two partitions, and two known hashes explain both. Partitions that a program chooses itself are its own affair."""
 
     kind = "key-in-two-partitions"
@@ -170,7 +170,7 @@ class KeyInTwoPartitions(Diagnosis):
     """Unless the hashes are the defaults of the two libraries: a few keys may fit by chance."""
     KEY_BYTES_MAX: Final = 256
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._placed: Recent[tuple[str, bytes], _Placed] = Recent(5_000)
         self._split: Recent[str, set[bytes]] = Recent(200)  # by topic, up to KEYS_MIN
@@ -252,13 +252,13 @@ def looks_mistyped(name: str, other: str) -> bool:
     return is_swap or (at < len(short) - 1 and short[at + 1 :] == long[at + 1 :])
 
 
-class _Asked(NamedTuple):
+class _AskedTopic(NamedTuple):
     client_id: str
     at_ms: float
     request: RequestId
 
 
-class TopicByTypo(Diagnosis):
+class TopicByTypo(ClientDiagnosis):
     """A client's Metadata request has created a topic whose name is almost that of an older one."""
 
     kind = "topic-by-typo"
@@ -268,9 +268,9 @@ class TopicByTypo(Diagnosis):
     apis = (ApiKey.METADATA, ApiKey.CREATE_TOPICS)
     CREATION_MS_MAX: Final = 10_000
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._asked: Recent[str, _Asked] = Recent(100)
+        self._asked: Recent[str, _AskedTopic] = Recent(100)
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.api_key == ApiKey.CREATE_TOPICS:
@@ -279,7 +279,7 @@ class TopicByTypo(Diagnosis):
         elif seen.row.error_code and seen.response is not None and seen.request is not None and seen.request.allow_auto_topic_creation:
             for topic in seen.response.topics:
                 if topic.name and topic.error_code == Errors.UNKNOWN_TOPIC_OR_PARTITION:
-                    self._asked.setdefault(topic.name, _Asked(seen.client_id, seen.at_ms, seen.id))
+                    self._asked.setdefault(topic.name, _AskedTopic(seen.client_id, seen.at_ms, seen.id))
 
     def review(self) -> None:
         topics = self.cluster.topics
@@ -302,7 +302,7 @@ class TopicByTypo(Diagnosis):
             self.report(asked.client_id, text, subject=topic, topic=topic, proof=[asked.request], severity="warning" if is_used else "hint")
 
 
-class TimestampsInSeconds(Diagnosis):
+class TimestampsInSeconds(ClientDiagnosis):
     """A timestamp that is a date of our time only if it is read as seconds."""
 
     kind = "timestamps-in-seconds"

@@ -8,10 +8,10 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import joined, translatable
-from kafkalab.engine.findings.diagnosis import EVERY_API, Diagnosis, listed, seconds
+from kafkalab.engine.findings.diagnosis import EVERY_API, ClientDiagnosis, listed, seconds
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import Seen
-from kafkalab.engine.findings.view import ClusterView
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import RequestId
 
@@ -25,7 +25,7 @@ _OF_ANY_BROKER: Final = frozenset(
 _LOOPBACK: Final = ("localhost", "127.0.0.1", "::1")
 
 
-class NoPartitions(Diagnosis):
+class NoPartitions(ClientDiagnosis):
     """A member of a stable group has no partition, because there are too few."""
 
     kind = "no-partitions"
@@ -65,7 +65,7 @@ class _Missing(NamedTuple):
     request: RequestId
 
 
-class UnknownTopic(Diagnosis):
+class UnknownTopic(ClientDiagnosis):
     """A consumer asks for a topic that does not exist. librdkafka does not even join its group then."""
 
     kind = "unknown-topic"
@@ -77,7 +77,7 @@ class UnknownTopic(Diagnosis):
     CREATION_MS: Final = 2_000
     """A topic that is created on demand is unknown for a moment."""
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._groups: Recent[str, str] = Recent()  # by client id
         self._missing: Recent[tuple[str, str], _Missing] = Recent(200)
@@ -125,7 +125,7 @@ class _Referral:
     lookups: int = 0
 
 
-class AddressNotReached(Diagnosis):
+class AddressNotReached(ClientDiagnosis):
     """A client was sent to a broker's advertised address, and goes on asking only at its bootstrap address."""
 
     kind = "address-not-reached"
@@ -141,7 +141,7 @@ class AddressNotReached(Diagnosis):
     CONNECTS_WITHIN_MS: Final = 2_000
     LOOKUPS_MIN: Final = 5
 
-    def __init__(self, cluster: ClusterView) -> None:
+    def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._referrals: Recent[str, _Referral] = Recent()
         self._working: Recent[str, None] = Recent()

@@ -10,7 +10,7 @@ from typing import Any, Final, NamedTuple
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt, Signal
 
 from kafkalab.records.reading.query import RecordQuery, Start, Status
-from kafkalab.records.reading.shown import Row, ShownCell
+from kafkalab.records.reading.shown import ShownCell, ShownRow
 from kafkalab.records.record import Standing
 from kafkalab.records.times import format_time
 from kafkalab.ui.bridge.record_reader import RecordReader, RemoteListing
@@ -41,7 +41,7 @@ Run = tuple[str, str]
 
 
 class Line(NamedTuple):
-    row: Row
+    row: ShownRow
     cells: tuple[tuple[Run, ...], ...]
 
 
@@ -62,7 +62,7 @@ class RecordsModel(QAbstractTableModel):
         self.is_in_time_order = True
         """No row that was fetched contradicts it. Rows keep the order of their log, and producers choose the timestamps."""
         self._next: RemoteListing | None = None
-        self._rows: dict[int, Row | Line] = {}
+        self._rows: dict[int, ShownRow | Line] = {}
         self._is_fetching = self._is_stopped = False
         self._today = ""
 
@@ -111,7 +111,7 @@ class RecordsModel(QAbstractTableModel):
         """None until :meth:`need` has brought the row."""
         number = self.number(row)
         found = self._rows.get(number)
-        if isinstance(found, Row):
+        if isinstance(found, ShownRow):
             found = self._rows[number] = self._line(found)
         return found
 
@@ -127,7 +127,7 @@ class RecordsModel(QAbstractTableModel):
         near = range(self.number(max(0, first - margin)), self.number(min(self.rowCount(), stop + margin)))
         return [number for number in near if number not in self._rows]
 
-    def _take_rows(self, rows: dict[int, Row]) -> None:
+    def _take_rows(self, rows: dict[int, ShownRow]) -> None:
         self._is_fetching = False
         self._rows.update(rows)
         if self.is_in_time_order and any(self._goes_against_time(first) for number in rows for first in (number - 1, number)):
@@ -157,7 +157,7 @@ class RecordsModel(QAbstractTableModel):
         if listing is not None and self.is_live:
             listing.ask("follow", True)
 
-    def _line(self, row: Row) -> Line:
+    def _line(self, row: ShownRow) -> Line:
         is_dim = row.standing in (Standing.ABORTED, Standing.CONTROL)
         tone = "muted" if is_dim else "text"
         value = _runs(row.value, tone)

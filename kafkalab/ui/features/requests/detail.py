@@ -13,7 +13,7 @@ from kafkalab.engine.capture.tree import FieldNode, path_at
 from kafkalab.engine.capture.wording import duration, fate, time_spent
 from kafkalab.records.decoding import Decoder
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.features.requests.fields import Message, messages_of
+from kafkalab.ui.features.requests.fields import ShownMessage, messages_of
 from kafkalab.ui.features.requests.message_tree import MessageTree
 from kafkalab.ui.features.requests.wording import RowWording
 from kafkalab.ui.language import tr
@@ -56,7 +56,7 @@ class RequestDetail(QWidget):
     def __init__(self, context: WindowContext, wording: RowWording) -> None:
         super().__init__()
         self.row: Row | None = None
-        self.messages = Message(), Message()
+        self.messages = ShownMessage(), ShownMessage()
         self._context = context
         self._wording = wording
         self._side = REQUEST
@@ -116,19 +116,19 @@ class RequestDetail(QWidget):
             self._job.cancel()
         row, say, store = self.row, self._wording.say, formats_of(self._context)
         if row is None:
-            self._show_messages((Message(), Message()))
+            self._show_messages((ShownMessage(), ShownMessage()))
             return
         topics = dict.fromkeys([*row.topics, *(topic for topic, _, _ in row.session)][:TOPICS_DECODED_MAX])
         choices = {topic: (store.choice(topic, "key"), store.choice(topic, "value")) for topic in topics}
 
-        def work(job: Job) -> tuple[Message, Message]:
+        def work(job: Job) -> tuple[ShownMessage, ShownMessage]:
             if any(choice.may_block for pair in choices.values() for choice in pair):
                 job.send(messages_of(row, say, {}))
             return messages_of(row, say, {topic: Decoder(topic, *pair) for topic, pair in choices.items()})
 
         self._job = self._context.jobs.start(work, owner=self, on_result=self._show_messages, on_item=self._show_messages)
 
-    def _show_messages(self, messages: tuple[Message, Message]) -> None:
+    def _show_messages(self, messages: tuple[ShownMessage, ShownMessage]) -> None:
         self.messages = messages
         for tree, remark, message in zip(self.trees, self._remarks, messages, strict=False):
             tree.show_fields(message.fields)

@@ -20,7 +20,7 @@ FOLDED: Final = frozenset({"header", "connection", "headers"})
 _SIDES: Final[Mapping[str, Side]] = {"key": "key", "value": "value"}
 
 
-class Message(NamedTuple):
+class ShownMessage(NamedTuple):
     """A request or a response."""
 
     fields: Sequence[FieldNode] = ()
@@ -29,16 +29,16 @@ class Message(NamedTuple):
     """The bytes that were not kept."""
 
 
-def messages_of(row: Row, say: Voice, decoders: Mapping[str, Decoder]) -> tuple[Message, Message]:
+def messages_of(row: Row, say: Voice, decoders: Mapping[str, Decoder]) -> tuple[ShownMessage, ShownMessage]:
     """Request and response. Headers come last, so that a small screen has room for the records. It may block, as for a schema registry."""
     request, response = (
-        Message(
+        ShownMessage(
             [_shown(node, decoders) for node in (*nodes[1:], *nodes[:1])],
             frame.whole(),
             [range(at, at + size) for at, size, _ in frame.gaps],
         )
         if frame is not None
-        else Message()
+        else ShownMessage()
         for nodes, frame in ((request_tree(row, say), row.request_frame), (response_tree(row, say), row.response_frame))
     )
     connection = _connection(row)

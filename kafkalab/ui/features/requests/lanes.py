@@ -39,7 +39,7 @@ class Lane(NamedTuple):
     name: str
 
 
-class Line(NamedTuple):
+class MessageLine(NamedTuple):
     """A request or its answer."""
 
     at_ms: float  # on the monotonic clock
@@ -47,26 +47,26 @@ class Line(NamedTuple):
     is_answer: bool
 
 
-def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, selected: int = -1) -> list[Line]:
+def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, selected: int = -1) -> list[MessageLine]:
     """The ``count`` lines from the request of the row ``top`` on, or the last ones. A selected row of the page has one of them."""
     if not rows:
         return []
     start_ms, first, end = rows[top].arrived_ms, max(0, top - LOOK_BACK_ROWS), min(len(rows), top + count)
-    lines = [Line(rows[place].arrived_ms, place, False) for place in range(top, end)]
+    lines = [MessageLine(rows[place].arrived_ms, place, False) for place in range(top, end)]
     lines += [
-        Line(row.ended_ms, place, True)
+        MessageLine(row.ended_ms, place, True)
         for place, row in enumerate(rows[first:end], first)
         if row.ended_ms >= start_ms and row.delivery not in _WITHOUT_ANSWER_LINE
     ]
     lines.sort()
     start = max(0, len(lines) - count) if is_last else 0
     if top <= selected < top + count // 2 and all(line.place != selected for line in lines[start : start + count]):
-        at = lines.index(Line(rows[selected].arrived_ms, selected, False))
+        at = lines.index(MessageLine(rows[selected].arrived_ms, selected, False))
         start = min(at, max(start, at - count + 1))
     return lines[start : start + count]
 
 
-class Lanes(QWidget):
+class LaneHeads(QWidget):
     """The heads of the lanes. It also draws the diagram, onto the table below it."""
 
     def __init__(self, wording: RowWording) -> None:
@@ -81,7 +81,7 @@ class Lanes(QWidget):
         """The lanes of the sender and of the node that got the request."""
         return Lane(row.connection.peer_node_id, self._wording.of(row).client), Lane(row.node_id, self._wording.say.node(row.node_id))
 
-    def draw(self, painter: QPainter, area: QRectF, rows: Sequence[Row], lines: Sequence[Line], selected: int) -> None:
+    def draw(self, painter: QPainter, area: QRectF, rows: Sequence[Row], lines: Sequence[MessageLine], selected: int) -> None:
         """Draw a page."""
         self._arrange({lane for line in lines for lane in self.ends_of(rows[line.place])}, round(area.width()))
         for number, line in enumerate(lines):
@@ -108,18 +108,18 @@ class Lanes(QWidget):
     def _x(self, lane: Lane) -> float:
         return round(TIME_WIDTH + (self.lanes.index(lane) + 0.5) * (self._width - TIME_WIDTH) / len(self.lanes)) + 0.5
 
-    def _draw_waits(self, painter: QPainter, area: QRectF, rows: Sequence[Row], lines: Sequence[Line]) -> None:
+    def _draw_waits(self, painter: QPainter, area: QRectF, rows: Sequence[Row], lines: Sequence[MessageLine]) -> None:
         """A bar on the node's lane from each request to its answer."""
         heights = {(line.place, line.is_answer): (number + 1) * LINE_HEIGHT - 6.0 for number, line in enumerate(lines)}
         for place in {line.place for line in lines if rows[line.place].delivery is not Delivery.NOT_EXPECTED}:
             top, bottom = heights.get((place, False), 0.0), heights.get((place, True), area.height())
             painter.fillRect(QRectF(self._x(self.ends_of(rows[place])[1]) - 2.5, top, 5, bottom - top), colour(self.theme.accent, 90))
 
-    def _ink(self, row: Row, line: Line) -> str:
+    def _ink(self, row: Row, line: MessageLine) -> str:
         tone = self._wording.of(row).tone
         return self.theme.tone(tone if line.is_answer or not row.api else Tone.MUTED if row.is_idle else Tone.TEXT)
 
-    def _draw_arrow(self, painter: QPainter, band: QRectF, row: Row, line: Line) -> None:
+    def _draw_arrow(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine) -> None:
         start, end = map(self._x, self.ends_of(row)[:: -1 if line.is_answer else 1])
         y, ink, sign = band.bottom() - 5.5, self._ink(row, line), 1 if end > start else -1
         is_lost = line.is_answer and not row.is_delivered
@@ -135,7 +135,7 @@ class Lanes(QWidget):
             painter.setBrush(colour(ink))
             painter.drawPolygon(QPolygonF([QPointF(end, y), QPointF(end - 7 * sign, y - 3.5), QPointF(end - 7 * sign, y + 3.5)]))
 
-    def _draw_words(self, painter: QPainter, band: QRectF, row: Row, line: Line, ground: str) -> None:
+    def _draw_words(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine, ground: str) -> None:
         words, font = self._wording.of(row), ui_font(FONT_SECONDARY_PX)
         parts = (words.answered, f"{words.latency} ms") if line.is_answer else (words.api, words.asked)
         text = " · ".join(filter(None, parts))

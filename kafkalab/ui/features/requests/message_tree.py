@@ -38,7 +38,7 @@ class _NoteDelegate(RowDelegate):
                 draw_text(painter, area, note, ui_font(), self._theme.muted)
 
 
-class _Item(QTreeWidgetItem):
+class _FieldItem(QTreeWidgetItem):
     """Its children are made when it is opened."""
 
     def __init__(self, node: FieldNode) -> None:
@@ -69,7 +69,7 @@ class MessageTree(ValueTree):
     def show_fields(self, fields: Sequence[FieldNode]) -> None:
         """Replace the fields, and open as many as are quick to read."""
         self.clear()
-        items = [_Item(node) for node in fields]
+        items = [_FieldItem(node) for node in fields]
         self.addTopLevelItems(items)
         self._lines_left = OPENED_LINES_MAX
         self._open(items)
@@ -84,7 +84,7 @@ class MessageTree(ValueTree):
             self.setCurrentItem(item)
             self.scrollToItem(item)
 
-    def _open(self, items: Sequence[_Item]) -> None:
+    def _open(self, items: Sequence[_FieldItem]) -> None:
         elements = [item for item in items if item.node.name.startswith(("[", "record "))]
         for item in items:
             node = item.node
@@ -97,11 +97,11 @@ class MessageTree(ValueTree):
                     self._open(_children(item)[:OPENED_LINES_MAX])
 
     def _fill(self, item: QTreeWidgetItem) -> None:
-        if isinstance(item, _Item) and not item.childCount():
-            item.addChildren([_Item(node) for node in item.node.children])
+        if isinstance(item, _FieldItem) and not item.childCount():
+            item.addChildren([_FieldItem(node) for node in item.node.children])
 
     def _chosen(self) -> FieldNode | None:
-        return next((item.node for item in self.selectedItems() if isinstance(item, _Item)), None)
+        return next((item.node for item in self.selectedItems() if isinstance(item, _FieldItem)), None)
 
     def _tell_choice(self) -> None:
         if (node := self._chosen()) is not None:
@@ -125,8 +125,8 @@ class MessageTree(ValueTree):
             menu.popup(event.globalPos())
 
 
-def _children(item: QTreeWidgetItem) -> list[_Item]:
-    return [child for place in range(item.childCount()) if isinstance(child := item.child(place), _Item)]
+def _children(item: QTreeWidgetItem) -> list[_FieldItem]:
+    return [child for place in range(item.childCount()) if isinstance(child := item.child(place), _FieldItem)]
 
 
 def _copy(node: FieldNode) -> None:

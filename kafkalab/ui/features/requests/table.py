@@ -10,7 +10,7 @@ from PySide6.QtGui import QCursor, QGuiApplication, QKeyEvent, QPainter, QPaintE
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu
 
 from kafkalab.engine.capture.row import Row
-from kafkalab.ui.features.requests.lanes import LINE_HEIGHT, Lanes, Line, lines_of_page
+from kafkalab.ui.features.requests.lanes import LINE_HEIGHT, LaneHeads, MessageLine, lines_of_page
 from kafkalab.ui.features.requests.model import ANSWERED, ASKED, CLIENT, FIGURES, LATENCY, TIME, TITLES, RequestsModel
 from kafkalab.ui.itemmodels.roles import Index
 from kafkalab.ui.language import tr
@@ -35,13 +35,13 @@ class RequestsTable(RowTable):
     moved = Signal()
 
     def __init__(self, requests: RequestsModel) -> None:
-        self.lanes = Lanes(requests.wording)
+        self.lanes = LaneHeads(requests.wording)
         self.has_lanes = False
         self.selected: Row | None = None
         self._requests = requests
         self._theme = DARK
         self._empty_text = ""
-        self._lines: list[Line] = []
+        self._lines: list[MessageLine] = []
         self._follows = True
         self._is_placing = self._is_pointed_at = False
         super().__init__(requests, tr("Requests"), widths=WIDTHS, role="panel")

@@ -7,13 +7,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from kafkalab.engine.capture.cutting import Cutter
-from kafkalab.engine.capture.frames import Frame
+from kafkalab.engine.capture.frames import KeptFrame
 from kafkalab.engine.capture.keeping import keep_request, keep_response
 from kafkalab.engine.capture.packing import CapturedConnection, Rare
-from kafkalab.engine.capture.row import Origin, Row
+from kafkalab.engine.capture.row import Row, RowOrigin
 from kafkalab.engine.capture.subjects import subjects_of
 from kafkalab.engine.protocol import codec
-from kafkalab.engine.telemetry.ring import IDLE_KIND, Cause, Delivery
+from kafkalab.engine.telemetry.ring import IDLE_KIND, ClosingCause, Delivery
 from tests.support.clients.wire import Request
 
 _numbers = itertools.count(1)
@@ -35,7 +35,7 @@ def row_of(
     data = b"".join(codec.encode_request(api_key, version, number, client_id, body))
     body_at = codec.read_request_header(data, 4).body_at
     decoded = codec.decode_request(api_key, version, data, body_at)
-    kept, answer = keep_request(api_key, version, data, 4, body_at, decoded, Cutter(), 0), Frame(b"")
+    kept, answer = keep_request(api_key, version, data, 4, body_at, decoded, Cutter(), 0), KeptFrame(b"")
     if response is not None:
         chunks = codec.encode_response(api_key, version, number, response)
         answer = keep_response(api_key, version, chunks, response, kept, Cutter(), 0, on_controller=False)
@@ -44,7 +44,9 @@ def row_of(
     connection = CapturedConnection(
         1, len(client_id), client_id, "127.0.0.1:5", "127.0.0.1:9", "L", "", "User:alice", "", "", follower, 0, 0
     )
-    origin = Origin(connection, IDLE_KIND if is_idle else api_key, delivery, Cause.CLIENT if delivery is Delivery.LOST else Cause.NONE, {})
+    origin = RowOrigin(
+        connection, IDLE_KIND if is_idle else api_key, delivery, ClosingCause.CLIENT if delivery is Delivery.LOST else ClosingCause.NONE, {}
+    )
     times = (number, number, number, number + latency_ms)
     return Row(origin, (0, number, int(api_key), version, *times, kept.kept, answer.kept, error_code, topics, rare))
 

@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from kafkalab.engine.capture.cutting import ALLOWANCE_BYTES_MAX, RECORD_BYTES_MAX, Cutter
-from kafkalab.engine.capture.frames import Frame
+from kafkalab.engine.capture.frames import KeptFrame
 from kafkalab.engine.capture.partitions import batches_in
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
@@ -28,7 +28,7 @@ def test_the_kept_bytes_are_those_of_the_frame_and_include_the_headers(sizes: li
     cutter, large = Cutter(), batch_of(RECORD_BYTES_MAX)
     for _ in range(ALLOWANCE_BYTES_MAX // RECORD_BYTES_MAX if is_bulk else 0):
         cutter.cut((large,), [large], 0)
-    frame = Frame(*cutter.cut(chunks, sets, 0))
+    frame = KeptFrame(*cutter.cut(chunks, sets, 0))
     expected = bytearray(b"".join(chunks))
     for position, length, _ in frame.gaps:
         expected[position : position + length] = bytes(length)

@@ -13,7 +13,7 @@ from kafkalab import HostError, Lab
 from kafkalab.engine.capture.packing import CapturedConnection, pack
 from kafkalab.engine.common.config.broker_config import BROKER_CONFIGS
 from kafkalab.engine.common.texts import Translatable, translatable
-from kafkalab.engine.findings.diagnosis import FINDINGS_PER_KIND_MAX, PROOFS_MAX, Diagnosis
+from kafkalab.engine.findings.diagnosis import FINDINGS_PER_KIND_MAX, PROOFS_MAX, ClientDiagnosis
 from kafkalab.engine.findings.examiner import Examiner
 from kafkalab.engine.findings.kinds import DIAGNOSES
 from kafkalab.engine.findings.libraries import SETTINGS, library_of, spelled
@@ -21,7 +21,7 @@ from kafkalab.engine.findings.sampling import ALL_ROWS_PER_SECOND, ROWS_AT_ONCE_
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.events import Event, NodeStopped
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.ring import CapturedBatch, Cause, Delivery, RequestRing
+from kafkalab.engine.telemetry.ring import CapturedBatch, ClosingCause, Delivery, RequestRing
 
 MANUAL = Path(__file__).parents[4] / "resources" / "manual" / "findings.md"
 
@@ -33,7 +33,7 @@ def connection(client_id: str, software: str = "", version: str = "") -> Capture
 class Bench:
     """A ring of made-up rows whose bodies are rubbish, with an examiner."""
 
-    def __init__(self, *kinds: type[Diagnosis]) -> None:
+    def __init__(self, *kinds: type[ClientDiagnosis]) -> None:
         self.ring = RequestRing()
         self.ring.configure(100_000_000, of_nodes=False)
         self.examiner = Examiner(kinds)
@@ -44,14 +44,14 @@ class Bench:
         self._number += count
         version = API_SPECS[api].max_version
         rows = [(0, n, int(api), version, float(n), float(n), float(n), float(n), bytes(size), b"", 0, (), ()) for n in numbers]
-        self.ring.add(CapturedBatch(1, list(pack(connection(client_id), int(api), Delivery.DELIVERED, Cause.NONE, rows)), {}, {}))
+        self.ring.add(CapturedBatch(1, list(pack(connection(client_id), int(api), Delivery.DELIVERED, ClosingCause.NONE, rows)), {}, {}))
 
     def at(self, seconds: float, events: Iterable[Event] = ()) -> list[Finding]:
         self.examiner.examine(self.ring.read(self.examiner.cursor), events, {}, seconds * 1000)
         return self.examiner.findings()
 
 
-class Happening(Diagnosis):
+class Happening(ClientDiagnosis):
     kind, title, advice = "happening", "Happening", translatable("Change {setting}.")
     setting = "auto.offset.reset"
     apis = (ApiKey.PRODUCE,)

@@ -8,14 +8,14 @@ import tracemalloc
 from kafkalab.engine.capture.history import RequestHistory
 from kafkalab.engine.capture.packing import CapturedConnection, PackedRow, pack
 from kafkalab.engine.cluster.nodes.batch_relay import WAITING_BYTES_MAX, BatchRelay
-from kafkalab.engine.telemetry.ring import IDLE_KIND, CapturedBatch, Cause, Chunk, Cursor, Delivery, RequestRing, size_of
+from kafkalab.engine.telemetry.ring import IDLE_KIND, CapturedBatch, ClosingCause, Cursor, Delivery, RequestRing, RowChunk, size_of
 
 CAPACITY_BYTES = 300_000
 
 
-def chunks(client_id: str, number: int, kind: int = 0, size: int = 100, delivery: Delivery = Delivery.DELIVERED) -> list[Chunk]:
+def chunks(client_id: str, number: int, kind: int = 0, size: int = 100, delivery: Delivery = Delivery.DELIVERED) -> list[RowChunk]:
     row: PackedRow = (0, number, 0, 8, number, number, number, number, bytes(size), b"", 0, (), ())
-    return list(pack(CapturedConnection(1, 1, client_id, *[""] * 7, -1, 0, 0), kind, delivery, Cause.NONE, [row]))  # type: ignore[arg-type,call-arg]
+    return list(pack(CapturedConnection(1, 1, client_id, *[""] * 7, -1, 0, 0), kind, delivery, ClosingCause.NONE, [row]))  # type: ignore[arg-type,call-arg]
 
 
 def new_ring() -> RequestRing:
@@ -24,7 +24,7 @@ def new_ring() -> RequestRing:
     return ring
 
 
-def add(ring: RequestRing, finished: list[Chunk]) -> None:
+def add(ring: RequestRing, finished: list[RowChunk]) -> None:
     ring.add(CapturedBatch(1, finished, {}, {}))
 
 
@@ -68,13 +68,13 @@ def test_a_program_that_invents_client_ids_does_not_keep_out_the_next_one() -> N
 def test_the_end_of_a_node_ends_its_unfinished_rows() -> None:
     ring, history = new_ring(), RequestHistory()
     ring.add(CapturedBatch(1, (), {1: chunks("app", 1, delivery=Delivery.SENDING) + chunks("app", 2, delivery=Delivery.WAITING)}, {}))
-    ring.end_node(2, Cause.KILLED)
+    ring.end_node(2, ClosingCause.KILLED)
     assert (history.update(ring.read(history.cursor)).finished, len(history.unfinished)) == ([], 2)
-    ring.end_node(1, Cause.STOPPED)
+    ring.end_node(1, ClosingCause.STOPPED)
     history.update(ring.read(history.cursor))
     assert [(row.delivery, row.cause) for row in history.all_rows()] == [
-        (Delivery.LOST, Cause.STOPPED),
-        (Delivery.UNANSWERED, Cause.STOPPED),
+        (Delivery.LOST, ClosingCause.STOPPED),
+        (Delivery.UNANSWERED, ClosingCause.STOPPED),
     ]
 
 

@@ -15,7 +15,7 @@ from kafkalab.testing.audit.faults import FAULTS, faults_named
 from kafkalab.testing.audit.output import KEPT_BYTES_MAX, OutputTail
 from kafkalab.testing.audit.progress import WORK_OF, Work
 from kafkalab.testing.audit.reports import Report, as_json, as_junit, case_lines
-from kafkalab.testing.audit.verdicts import Case, Run, Strike, Verdict, api_to_strike, judge, judge_baseline
+from kafkalab.testing.audit.verdicts import AuditVerdict, Case, Run, Strike, api_to_strike, judge, judge_baseline
 
 FAULT = {fault.name: fault for fault in FAULTS}
 ENDS = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce", "Fetch"}), has_acknowledged_produce=True)
@@ -33,30 +33,32 @@ def test_the_faults_are_the_classics_and_two_of_nodes() -> None:
 @pytest.mark.parametrize(
     ("baseline", "status", "worked_s", "strike", "verdict", "words"),
     [
-        (ENDS, 0, 3, RESUMED, Verdict.RECOVERED, "Struck."),
-        (ENDS, 1, 3, RESUMED, Verdict.FAILED, "status 1"),
-        (ENDS, None, 99, RESUMED, Verdict.FAILED, "hung"),
-        (ENDS, 0, 3, NOT_RESUMED, Verdict.FAILED, "although it did not produce again"),
-        (ENDS, 0, 3, replace(NOT_RESUMED, work=Work.FETCH), Verdict.NOT_APPLICABLE, "too early"),
-        (ENDS, 0, 1, None, Verdict.NOT_APPLICABLE, "before the fault"),
-        (ENDS, 2, 1, None, Verdict.FAILED, "before the fault"),
-        (ENDS, None, 99, None, Verdict.FAILED, "hung"),
-        (RUNS_ON, None, 9, RESUMED, Verdict.RECOVERED, "Struck."),
-        (RUNS_ON, 0, 40, RESUMED, Verdict.RECOVERED, "Struck."),
-        (RUNS_ON, 0, 3, RESUMED, Verdict.FAILED, "it keeps running"),
-        (RUNS_ON, None, 99, NOT_RESUMED, Verdict.FAILED, "did not produce again"),
-        (RUNS_ON, None, 99, replace(RESUMED, missing=frozenset({Work.COMMIT})), Verdict.FAILED, "did not commit offsets any more"),
-        (RUNS_ON, None, 99, None, Verdict.NOT_APPLICABLE, "no request"),
+        (ENDS, 0, 3, RESUMED, AuditVerdict.RECOVERED, "Struck."),
+        (ENDS, 1, 3, RESUMED, AuditVerdict.FAILED, "status 1"),
+        (ENDS, None, 99, RESUMED, AuditVerdict.FAILED, "hung"),
+        (ENDS, 0, 3, NOT_RESUMED, AuditVerdict.FAILED, "although it did not produce again"),
+        (ENDS, 0, 3, replace(NOT_RESUMED, work=Work.FETCH), AuditVerdict.NOT_APPLICABLE, "too early"),
+        (ENDS, 0, 1, None, AuditVerdict.NOT_APPLICABLE, "before the fault"),
+        (ENDS, 2, 1, None, AuditVerdict.FAILED, "before the fault"),
+        (ENDS, None, 99, None, AuditVerdict.FAILED, "hung"),
+        (RUNS_ON, None, 9, RESUMED, AuditVerdict.RECOVERED, "Struck."),
+        (RUNS_ON, 0, 40, RESUMED, AuditVerdict.RECOVERED, "Struck."),
+        (RUNS_ON, 0, 3, RESUMED, AuditVerdict.FAILED, "it keeps running"),
+        (RUNS_ON, None, 99, NOT_RESUMED, AuditVerdict.FAILED, "did not produce again"),
+        (RUNS_ON, None, 99, replace(RESUMED, missing=frozenset({Work.COMMIT})), AuditVerdict.FAILED, "did not commit offsets any more"),
+        (RUNS_ON, None, 99, None, AuditVerdict.NOT_APPLICABLE, "no request"),
     ],
 )
-def test_a_run_is_judged(baseline: Run, status: int | None, worked_s: float, strike: Strike | None, verdict: Verdict, words: str) -> None:
+def test_a_run_is_judged(
+    baseline: Run, status: int | None, worked_s: float, strike: Strike | None, verdict: AuditVerdict, words: str
+) -> None:
     case = judge(FAULT["killed-leader"], Run(status=status, duration_s=worked_s + 1, worked_s=worked_s, strike=strike), baseline)
     assert case.verdict is verdict and words in case.text
-    assert case.recovery_s == (1.5 if verdict is Verdict.RECOVERED else None)
+    assert case.recovery_s == (1.5 if verdict is AuditVerdict.RECOVERED else None)
 
 
-@pytest.mark.parametrize(("status", "verdict"), [(1, Verdict.STOPPED), (0, Verdict.FAILED)])
-def test_a_fenced_producer_may_stop_but_not_claim_success(status: int, verdict: Verdict) -> None:
+@pytest.mark.parametrize(("status", "verdict"), [(1, AuditVerdict.STOPPED), (0, AuditVerdict.FAILED)])
+def test_a_fenced_producer_may_stop_but_not_claim_success(status: int, verdict: AuditVerdict) -> None:
     run = replace(ENDS, status=status, strike=replace(NOT_RESUMED, work=Work.TRANSACTION))
     assert judge(FAULT["fenced-producer"], run, ENDS).verdict is verdict
 
@@ -71,7 +73,7 @@ def test_a_fenced_producer_may_stop_but_not_claim_success(status: int, verdict: 
 )
 def test_a_program_has_to_work_without_a_fault(run: Run, words: str) -> None:
     case = judge_baseline(run)
-    assert case.verdict is Verdict.FAILED and words in case.text
+    assert case.verdict is AuditVerdict.FAILED and words in case.text
 
 
 def test_a_fault_strikes_only_what_the_program_does() -> None:
@@ -81,8 +83,8 @@ def test_a_fault_strikes_only_what_the_program_does() -> None:
 
 def test_no_character_breaks_a_report() -> None:
     odd = 'a\x00\x1b\ufffe\udc80]]><&"한'
-    case = Case("lost-answer", Verdict.FAILED, odd, replace(ENDS, output=f"{odd}\r\nsecond"))
-    report = Report(["run", odd], [case, Case("failed-commit", Verdict.NOT_APPLICABLE, odd)], error=odd)
+    case = Case("lost-answer", AuditVerdict.FAILED, odd, replace(ENDS, output=f"{odd}\r\nsecond"))
+    report = Report(["run", odd], [case, Case("failed-commit", AuditVerdict.NOT_APPLICABLE, odd)], error=odd)
     shown = 'a\\x00\\x1b\\ufffe\\udc80]]><&"한'
     suite = ElementTree.fromstring(as_junit(report).encode())[0]
     assert [suite.get(name) for name in ("tests", "failures", "errors", "skipped")] == ["3", "1", "1", "1"]
