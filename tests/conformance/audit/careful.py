@@ -1,21 +1,38 @@
-"""Copies orders to invoices for ever, in transactions, with a timeout for each call and a new start after any error."""
+"""Copies orders to invoices for ever, in transactions, in a worker process that is replaced when it fails or hangs."""
 
-import logging
+import faulthandler
 import os
+import time
+from multiprocessing import Process
 
-from confluent_kafka import Consumer, KafkaException, Producer
+from confluent_kafka import Consumer, Producer
 
 COMMON = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "billing", "socket.timeout.ms": 5_000}
+# The next worker gets no partitions until the session of a hung one has expired.
+GROUP = {"group.id": "billing", "session.timeout.ms": 15_000, "auto.offset.reset": "earliest", "enable.auto.commit": False}
 TIMEOUT_S = 20
+WATCHDOG_S = 25
+BACKOFF_S = 0.5
+
+
+def reset_watchdog() -> None:
+    """Print the stack and end the process unless this is called again in time.
+
+    librdkafka's send_offsets_to_transaction can block beyond its timeout after the group's coordinator has stopped
+    (confluentinc/librdkafka#5456 and #5511), and Consumer.close has no timeout.
+    """
+    faulthandler.dump_traceback_later(WATCHDOG_S, exit=True)
 
 
 def copy() -> None:
-    consumer = Consumer({**COMMON, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+    reset_watchdog()
+    consumer = Consumer({**COMMON, **GROUP})
     producer = Producer({**COMMON, "transactional.id": "billing-1"})
     try:
         producer.init_transactions(TIMEOUT_S)
         consumer.subscribe(["orders"])
         while True:
+            reset_watchdog()
             if orders := [order for order in consumer.consume(100, timeout=0.5) if not order.error()]:
                 producer.begin_transaction()
                 for order in orders:
@@ -27,9 +44,10 @@ def copy() -> None:
         consumer.close()
 
 
-while True:
-    try:
-        copy()
-    except KafkaException as error:
-        # New clients abort the open transaction, and go on from the committed offsets.
-        logging.warning("starting again: %s", error.args[0].str())
+if __name__ == "__main__":
+    while True:
+        # A new worker aborts the open transaction, and goes on from the committed offsets.
+        worker = Process(target=copy)
+        worker.start()
+        worker.join()
+        time.sleep(BACKOFF_S)

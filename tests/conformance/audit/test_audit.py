@@ -39,7 +39,7 @@ child = subprocess.Popen([sys.executable, "-S", "-c", "import time; time.sleep(3
 pathlib.Path("pids").write_text(f"{os.getpid()} {child.pid} ")
 time.sleep(300)
 """
-SERVICE = ("--topic", "orders:3", "--topic", "invoices:3", "--feed", "orders")
+SERVICE = ("--topic", "orders:3", "--topic", "invoices:3:3:min.insync.replicas=2", "--feed", "orders")
 
 
 @contextmanager
