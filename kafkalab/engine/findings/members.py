@@ -37,6 +37,11 @@ class SeenMember:
 class Members(Recent[str, SeenMember]):
     """By member id. Those that have left stay until newer ones displace them."""
 
+    def __init__(self) -> None:
+        super().__init__()
+        # Events are here sooner than rows, so the end of a short membership can come before the request that began it.
+        self._gone_ms: Recent[str, float] = Recent()
+
     def of_client(self, client_id: str, at_ms: float) -> list[SeenMember]:
         """The members with a client id that had not left at some time."""
         return [member for member in self.values() if member.client_id == client_id and at_ms < member.gone_ms]
@@ -44,8 +49,10 @@ class Members(Recent[str, SeenMember]):
     def note_gone(self, event: RebalanceStepped) -> None:
         """Take in the members that a coordinator has removed."""
         for step in event.members:
-            if step.phase == "gone" and (member := self.get(step.member_id)) is not None:
-                member.gone_ms = event.at_ms
+            if step.phase == "gone":
+                self._gone_ms[step.member_id] = event.at_ms
+                if (member := self.get(step.member_id)) is not None:
+                    member.gone_ms = event.at_ms
 
     def learn(self, seen: Seen) -> None:
         """Take in a JoinGroup or a heartbeat; other rows are ignored."""
@@ -56,7 +63,7 @@ class Members(Recent[str, SeenMember]):
         joins = request.protocol_type == CONSUMER_PROTOCOL_TYPE if api == ApiKey.JOIN_GROUP else not is_classic and not request.member_epoch
         if joins and seen.response is not None and not seen.row.error_code:
             member_id = seen.response.member_id or request.member_id
-            before = self.get(member_id)
+            before, gone_ms = self.get(member_id), self._gone_ms.get(member_id, -math.inf)
             self[member_id] = SeenMember(
                 client_id=seen.client_id,
                 group=request.group_id,
@@ -71,6 +78,7 @@ class Members(Recent[str, SeenMember]):
                 heard_ms=seen.at_ms,
                 heartbeat=seen.id,
                 connection=seen.connection,
+                gone_ms=gone_ms if gone_ms > seen.at_ms else math.inf,
             )
         elif (member := self.get(request.member_id)) is not None:
             member.heard_ms, member.heartbeat, member.connection = seen.at_ms, seen.id, seen.connection
