@@ -373,10 +373,11 @@ class SimTransactor(SimClient):
 
 def _error_of(response: Any) -> Errors:
     """The first error in a response."""
-    if hasattr(response, "error_code"):
-        return Errors(response.error_code)
+    # First, since such a response also has the error_code of later versions, which is always 0.
     if hasattr(response, "results_by_topic_v3_and_below"):
         codes = [part.partition_error_code for topic in response.results_by_topic_v3_and_below for part in topic.results_by_partition]
+    elif hasattr(response, "error_code"):
+        return Errors(response.error_code)
     else:
         groups = getattr(response, "groups", ())
         topics = [topic for group in groups for topic in group.topics] if groups else response.topics
