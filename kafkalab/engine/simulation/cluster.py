@@ -9,7 +9,8 @@ from typing import Final
 
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER
-from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, random_uuid, uuid_to_text
+from kafkalab.engine.coordinator.partitioning import partition_of
 from kafkalab.engine.faults.rule_book import RuleBook
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.raft.voters import KRAFT_VERSION_MAX, Voter, VoterKey, VoterSet
@@ -180,6 +181,12 @@ class SimCluster(SimEnvironment):
         found = None if image is None else image.topics_by_name.get(topic)
         registration = None if found is None else found.partitions.get(partition)
         return None if registration is None or registration.leader < 0 else registration.leader
+
+    def coordinator(self, group: str) -> int | None:
+        """The group's coordinator according to the latest metadata; None if there is none."""
+        image = self.image()
+        offsets = None if image is None else image.topic(OFFSETS_TOPIC)
+        return None if offsets is None else self.leader(OFFSETS_TOPIC, partition_of(group, len(offsets.partitions)))
 
     def isr(self, topic: str, partition: int) -> tuple[int, ...]:
         """The ISR according to the latest metadata."""

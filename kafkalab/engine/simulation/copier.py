@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.simulation.cluster import SimCluster
 from kafkalab.engine.simulation.consumer import SimConsumer
 from kafkalab.engine.simulation.environment import SimEnvironment
 from kafkalab.engine.simulation.history import Commit, CommitRead, History, Outcome, Send
@@ -69,7 +70,7 @@ class SimCopier(SimTransactor):
 
     def __init__(
         self,
-        world: SimEnvironment,
+        world: SimCluster,
         name: str,
         history: History,
         sources: Sequence[TopicPartition],
@@ -81,6 +82,7 @@ class SimCopier(SimTransactor):
         self.group: Final = f"{name}-offsets"
         self.input = CopierInput(world, f"{name}-input", history, sources)
         self.sources = sources
+        self._cluster = world
         self._ends: Mapping[TopicPartition, int] | None = None
         self._offsets: dict[TopicPartition, int] = {}
         """The offsets that the transaction commits."""
@@ -106,6 +108,12 @@ class SimCopier(SimTransactor):
         def answered(error: Errors, response: OffsetFetchResponse) -> None:
             if error:
                 self._refused(error, "fetching offsets")
+                return
+            if self._coordinators.get(self.group) != self._cluster.coordinator(self.group):
+                # A coordinator that has not yet heard of its successor answers with old offsets, as Kafka's does. No client can tell,
+                # so the simulator spares the copier such an answer.
+                self._coordinators.pop(self.group, None)
+                self._later(self._fetch_offsets)
                 return
             now_ms = self.clock.now_ms()
             positions = dict.fromkeys(self.sources, 0)
