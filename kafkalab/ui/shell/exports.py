@@ -60,6 +60,7 @@ class Exports:
         from kafkalab.ui.widgets.pictures import PICTURE_FILTERS, write_picture
 
         view, shown = self._stage.page, self._stage.tab.built or self._stage.tab
+        shown = getattr(shown, "exported_picture", shown)
         self._ask_path(f"{view.key}.png", PICTURE_FILTERS, lambda path: write_picture(shown, path, view.title))
 
     def _table(self) -> None:

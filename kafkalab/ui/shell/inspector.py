@@ -27,7 +27,7 @@ from kafkalab.ui.widgets.boxes import scroll_area, set_background, vbox
 NOTHING_SELECTED: Final = translatable("Select a broker, partition, topic, group or client to see its facts and actions.")
 
 
-class _Facts(QWidget):
+class FactList(QWidget):
     """A list of facts. Its rows are reused."""
 
     def __init__(self, selection: Selection, act: Callable[[NoticeAction], None]) -> None:
@@ -38,6 +38,7 @@ class _Facts(QWidget):
         self._column = vbox(on=self, margins=0, spacing=0)
 
     def show_facts(self, facts: list[Fact]) -> None:
+        """Show these instead of the last ones."""
         while len(self._rows) < len(facts):
             row = FactRow(self._selection, self._act)
             self._rows.append(row)
@@ -59,7 +60,7 @@ class _Section(QWidget):
     def __init__(self, selection: Selection, act: Callable[[NoticeAction], None]) -> None:
         super().__init__()
         self._title = label("", "strong")
-        self._facts = _Facts(selection, act)
+        self._facts = FactList(selection, act)
         column = vbox(hairline(), on=self, margins=(0, 14, 0, 0), spacing=0)
         column.addSpacing(10)
         column.addWidget(self._title)
@@ -161,7 +162,7 @@ class InspectorPanel(QWidget):
         set_background(self, "panel")
 
         self._head = _Head()
-        self._facts = _Facts(selection, self.action_requested.emit)
+        self._facts = FactList(selection, self.action_requested.emit)
         self._writes = _Writes()
         self._more = _Section(selection, self.action_requested.emit)
         self._metrics = _Section(selection, self.action_requested.emit)
@@ -198,6 +199,11 @@ class InspectorPanel(QWidget):
     def shown(self) -> Inspection | None:
         """The thing on show."""
         return self._shown
+
+    @property
+    def detail(self) -> QWidget | None:
+        """The widget that is shown instead of the selected thing."""
+        return self._detail
 
     @property
     def has_detail(self) -> bool:
