@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator, Sequence
 from typing import Final
 
 from kafkalab.engine.cluster.lab import Lab
 from kafkalab.engine.common.texts import one_line
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS, OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES, ClosedConnectionLevel, ConnectionLevel
 from kafkalab.engine.telemetry.wording.rules import rule_words
 
 LINES_MAX: Final = 40
@@ -31,8 +30,7 @@ def failure_report(lab: Lab, since_ms: float, *, is_shared: bool = False) -> str
     if lab.hub.requests.settings.of_clients:
         findings = [finding for finding in lab.findings() if not is_shared or finding.last_ms >= since_ms]
     else:
-        # Nodes report offsets and errors in intervals, for which findings() would have waited.
-        time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
+        lab.flush_telemetry()
     lines = list(dict.fromkeys([*finding_lines(findings), *map(one_line, _lines(lab, since_ms))]))
     if len(lines) > LINES_MAX:
         lines[LINES_MAX:] = [f"and {len(lines) - LINES_MAX} more lines"]

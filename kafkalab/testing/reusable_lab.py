@@ -74,7 +74,7 @@ class ReusableLab(Lab):
 
     def catch_up(self) -> None:
         """Have the diagnoses read what clients have done so far, so that its findings do not count for the next test."""
-        self._flush_capture()
+        self.flush_telemetry()
         self._findings.examine()
 
     def _has_faults(self) -> bool:

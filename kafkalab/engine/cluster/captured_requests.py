@@ -110,12 +110,16 @@ class CapturedRequests:
         :param sync: have the nodes hand over their newest rows first. They do so by themselves ten times a second.
         """
         if sync:
-            self._flush_capture()
+            self.flush_telemetry()
         return self._ring.read(cursor)
 
-    def _flush_capture(self) -> None:
+    def flush_telemetry(self) -> None:
+        """Return when the running nodes have reported their levels and captured requests, which they otherwise do in intervals.
+
+        A paused node is not waited for.
+        """
         for runner in self._supervisor.live_runners():
-            runner.flush_capture()
+            runner.flush_telemetry()
 
     def _check_capturing(self) -> None:
         if not self._ring.settings.of_clients:

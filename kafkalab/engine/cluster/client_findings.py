@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import time
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.cluster.captured_requests import CapturedRequests, CaptureRefused
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.names import nearest
 from kafkalab.engine.telemetry.findings import Finding
-from kafkalab.engine.telemetry.levels import LEVEL_INTERVAL_MS
 
 if TYPE_CHECKING:
     from kafkalab.engine.capture.row import Row
@@ -32,9 +30,7 @@ class ClientFindings(CapturedRequests):
                 text = translatable("There is no kind of finding '{name}'. The nearest is {nearest}.")
                 raise CaptureRefused(text.format(name=kind, nearest=nearest(kind, kinds)))
         self._check_capturing()
-        # Nodes report groups and offsets in intervals.
-        time.sleep(2 * LEVEL_INTERVAL_MS / 1000)
-        self._flush_capture()
+        self.flush_telemetry()
         return [
             finding
             for finding in self._findings.examine()
@@ -47,5 +43,5 @@ class ClientFindings(CapturedRequests):
 
     def clear_findings(self) -> None:
         """Forget the findings, and what clients have done so far."""
-        self._flush_capture()
+        self.flush_telemetry()
         self._findings.clear()

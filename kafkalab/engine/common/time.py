@@ -16,6 +16,12 @@ class Timer(Protocol):
         """Drop the callback; does nothing if it has already run."""
 
 
+class SampleDelay(float):
+    """A delay in ms that only limits how often levels are sampled. A live node cuts it short when a reader asks for its levels."""
+
+    __slots__ = ()
+
+
 class Clock(Protocol):
     """A monotonic clock, a wall clock, and timers."""
 

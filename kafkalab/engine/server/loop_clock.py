@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable
 from typing import Final
 
-from kafkalab.engine.common.time import Timer
+from kafkalab.engine.common.time import SampleDelay, Timer
 
 DEADLINE_MIN_MS: Final = 400.0
 """Shorter timers usually run out, and go to the loop directly."""
@@ -28,6 +28,30 @@ class _Deadline:
 
     def cancel(self) -> None:
         self.callback = None
+
+
+class _Sample:
+    """The timer of a sample. It is among the pending ones until it has run or is cancelled."""
+
+    __slots__ = ("_callback", "_pending", "_timer", "delay_ms")
+
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, pending: dict[_Sample, None], delay_ms: float, callback: Callable[[], None]
+    ) -> None:
+        self.delay_ms = delay_ms
+        self._callback = callback
+        self._timer = loop.call_later(delay_ms / 1000.0, self.run)
+        self._pending = pending
+        pending[self] = None
+
+    def cancel(self) -> None:
+        self._pending.pop(self, None)
+        self._timer.cancel()
+
+    def run(self) -> None:
+        if self in self._pending:
+            self.cancel()
+            self._callback()
 
 
 class LoopClock:
@@ -46,6 +70,7 @@ class LoopClock:
         self._sweep_at = CANCELLED_MIN
         self._timer: Timer | None = None
         self._timer_due_ms = math.inf
+        self._samples: dict[_Sample, None] = {}
 
     def now_ms(self) -> float:
         # Not loop.time(): uvloop's stands still while one callback runs.
@@ -55,6 +80,8 @@ class LoopClock:
         return time.time_ns() // 1_000_000 + self.offset_ms
 
     def call_later(self, delay_ms: float, callback: Callable[[], None]) -> Timer:
+        if type(delay_ms) is SampleDelay:
+            return _Sample(self._loop, self._samples, delay_ms, callback)
         if delay_ms < DEADLINE_MIN_MS:
             return self._loop.call_later(max(0.0, delay_ms) / 1000.0, callback)
         deadline = _Deadline()
@@ -70,6 +97,14 @@ class LoopClock:
         if not self._count % TRAFFIC_DEADLINES:
             self._on_traffic()
         return deadline
+
+    def sample_now(self) -> None:
+        """Run the callbacks that wait for a :class:`SampleDelay`, and those with a delay of 0 with which they continue."""
+        due = list(self._samples)
+        while due:
+            for sample in due:
+                sample.run()
+            due = [sample for sample in self._samples if not sample.delay_ms]
 
     def _arm(self, due_ms: float) -> None:
         if self._timer is not None:

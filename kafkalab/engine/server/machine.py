@@ -51,6 +51,9 @@ class MachineClock(Clock, Protocol):
     offset_ms: int
     """How far the wall clock is ahead of the real time."""
 
+    def sample_now(self) -> None:
+        """Run the callbacks that wait for a :class:`~kafkalab.engine.common.time.SampleDelay`."""
+
 
 class MachineStorage(Storage, Protocol):
     """Storage with disk faults and power loss."""

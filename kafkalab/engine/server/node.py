@@ -235,6 +235,11 @@ class KafkaNode:
         """The capture of its requests."""
         return self._connections.capture
 
+    def flush_telemetry(self) -> None:
+        """Report now the levels and captured requests that would wait for their intervals."""
+        self._clock.sample_now()
+        self.capture.flush()
+
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace all faults of the node's links by these."""
         self._connections.links.set(faults)

@@ -138,9 +138,9 @@ class NodeRunner:
         """Set which requests the node captures. A paused node is not waited for."""
         self._carry_out(lambda node: node.capture.configure(settings))
 
-    def flush_capture(self) -> None:
-        """Have the node hand over the requests that it has captured. A paused node is not waited for."""
-        self._carry_out(lambda node: node.capture.flush())
+    def flush_telemetry(self) -> None:
+        """Have the node report its levels and captured requests now. A paused node is not waited for."""
+        self._carry_out(KafkaNode.flush_telemetry)
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result.
@@ -181,7 +181,7 @@ class NodeRunner:
 
         def sleep() -> None:
             if self._node is not None:
-                self._node.capture.flush()
+                self._node.flush_telemetry()
             asleep.set()
             self._awake.wait()
             if self._dying:

@@ -39,6 +39,9 @@ class SimClock:
         scheduler = self._scheduler
         return scheduler.at(scheduler.now_ms + (delay_ms if delay_ms > 0.0 else 0.0), self._loop, callback)
 
+    def sample_now(self) -> None:
+        """Do nothing: a run must not depend on when its levels are read."""
+
 
 class SimDiskWorker:
     """Does what takes its time a little later, some things beside each other, as a node's threads do."""

@@ -9,8 +9,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
+from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
@@ -30,14 +32,14 @@ OWN_CLIENT_PREFIXES: Final = ("kafkalab-host", "kafkalab-window")
 """Client ids of the cluster host and of the window begin with these. They are not users' programs."""
 
 
-def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> float:
+def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> SampleDelay:
     """How long to wait for the next sample, given the time in ms.
 
     All nodes sample at the same ticks of the machine's clock. If each sampled at its own time, a follower's log end
     offset could be older than the high watermark that the leader computed from it, and the screen would show an
     impossible state.
     """
-    return interval_ms - now_ms % interval_ms
+    return SampleDelay(interval_ms - now_ms % interval_ms)
 
 
 # ``kind`` keeps keys of different classes apart, which would be equal as tuples.
@@ -167,6 +169,8 @@ LevelKey = (
     | HeldKey
     | ClockKey
     | RefusalsKey
+    | LedgerKey
+    | LedgerEntriesKey
 )
 
 
@@ -497,4 +501,6 @@ Level = (
     | HeldRequest
     | ClockLevel
     | RefusalsLevel
+    | LedgerLevel
+    | LedgerEntriesLevel
 )

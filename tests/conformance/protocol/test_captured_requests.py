@@ -19,6 +19,7 @@ from kafkalab.engine.capture.wording import answered, asked, line_of, time_spent
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.wording.voice import Voice
 from tests.support.clients.wire import METADATA, Wire, fetch, long_poll, produce
@@ -60,6 +61,13 @@ def until(lab: Lab, *deliveries: Delivery) -> list[Row]:
 
 def closing(lab: Lab) -> Row:
     return wait_for(lambda: next((row for row in lab.requests(connections=True) if row.kind == "closed"), None), "the closed connection")
+
+
+def counted_requests(host: Lab | RemoteClusterHost) -> int:
+    """How many requests the level of the client's connection has counted."""
+    host.flush_telemetry()
+    (level,) = (one for one in host.hub.levels().values() if isinstance(one, ConnectionLevel) and one.client_id == "pay-api")
+    return level.requests
 
 
 def test_a_request_is_there_with_its_bytes_as_soon_as_the_client_has_its_answer(lab: Lab, wire: Wire, topic: str) -> None:
@@ -304,6 +312,7 @@ def test_a_kill_ends_waiting_requests_and_connections(isolation: str) -> None:
     with Lab(brokers=1, controllers=1, isolation=isolation) as lab, Wire(lab.bootstrap_servers, "pay-api") as wire:  # type: ignore[arg-type]
         lab.create_topic("orders")
         wire.ask(produce("orders", b"a"))
+        assert counted_requests(lab) == 1
         assert [row.is_delivered for row in lab.requests()] == [True]
         wire.send(long_poll("orders"), METADATA)
         until(lab, Delivery.DELIVERED, Delivery.WAITING, Delivery.QUEUED)
@@ -324,6 +333,8 @@ def test_the_windows_process_follows_the_ring_of_its_cluster() -> None:
                 assert [row.api for row in history.update(host.read_requests(history.cursor, sync=True)).finished] == expected
             wire.ask(METADATA)
             wait_for(lambda: history.update(host.read_requests(history.cursor)).finished or None, "a row that comes by itself")
+            wire.ask(METADATA)
+            assert counted_requests(host) == 4
         host.clear_requests()
         assert history.update(host.read_requests(history.cursor)).has_dropped and history.rows == []
     finally:

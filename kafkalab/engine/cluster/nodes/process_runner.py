@@ -104,7 +104,7 @@ class ProcessRunner:
         """SIGKILL, and wait for the process to be gone."""
         self._is_end_ordered = True
         if self._child is not None and not self._gone.is_set():
-            self._save_capture()
+            self._save_telemetry()
             self._child.kill()
             if not self._gone.wait(KILL_WAIT_S):
                 _log.error("process %s of node %s outlives SIGKILL", self._child.pid, self.spec.node_id)
@@ -143,15 +143,15 @@ class ProcessRunner:
         self._captures = settings.of_clients
         self._set("set_capture", settings)
 
-    def flush_capture(self) -> None:
-        """Have the node hand over the requests that it has captured. A paused process is not waited for."""
+    def flush_telemetry(self) -> None:
+        """Have the node report its levels and captured requests now. A paused process is not waited for."""
         if not self._is_paused:
-            self._set("flush_capture")
+            self._set("flush_telemetry")
 
-    def _save_capture(self) -> None:
-        """Before a signal: fetch the rows that would stay in the process."""
+    def _save_telemetry(self) -> None:
+        """Before a signal: fetch the rows and levels that would stay in the process."""
         if self._captures and self.is_alive and not self._is_paused:
-            wait([self._call("flush_capture")], CAPTURE_WAIT_S)
+            wait([self._call("flush_telemetry")], CAPTURE_WAIT_S)
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in its process, and return its result."""
@@ -166,7 +166,7 @@ class ProcessRunner:
 
     def pause(self) -> None:
         """Stop the process; on Windows, which cannot, its event loop. Nothing is answered after this returns."""
-        self._save_capture()
+        self._save_telemetry()
         self._is_paused = True
         if not _HAS_STOP_SIGNAL:
             wait([self._call("pause")], COMMAND_WAIT_S)

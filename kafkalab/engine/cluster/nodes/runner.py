@@ -72,8 +72,8 @@ class Runner(Protocol):
     def set_capture(self, settings: CaptureSettings) -> None:
         """Set which requests the node captures. A paused node is not waited for."""
 
-    def flush_capture(self) -> None:
-        """Have the node hand over the requests that it has captured. A paused node is not waited for."""
+    def flush_telemetry(self) -> None:
+        """Have the node report its levels and captured requests now. A paused node is not waited for."""
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result. Both must be fit for pickle."""

@@ -234,6 +234,10 @@ class RemoteClusterHost(ForwardedCommands):
         """Forget the findings, which arrive as a level."""
         self._ask("clear_findings")
 
+    def flush_telemetry(self) -> None:
+        """Return when :attr:`hub` has the present levels of the running nodes."""
+        self._ask("flush_telemetry")
+
     def read_requests(self, cursor: Cursor, *, sync: bool = False) -> RingUpdate:
         """What was captured since a cursor, for a :class:`~kafkalab.engine.capture.history.RequestHistory`."""
         update: RingUpdate = self._ask("read_requests", cursor, sync=sync)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final, Protocol
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.common.time import Alarm, Clock, SampleDelay
 from kafkalab.engine.coordinator.group.classic import GROUP_TYPE, ClassicGroup, ClassicMember
 from kafkalab.engine.coordinator.group.committed import CommittedOffsets
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, decode_subscription
@@ -214,7 +214,7 @@ class GroupTelemetry:
             value = self._offsets.get(group_id, tp)
             self._sink.level(GroupOffsetKey(group_id, tp.topic, tp.partition), None if value is None else self._offset_level(value))
         if groups or offsets:
-            self._timer.set(0, self._flush)
+            self._timer.set(SampleDelay(0), self._flush)
 
     def _group_ids(self) -> list[str]:
         return [*self._groups, *(() if self.others is None else self.others.ids())]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.common.time import Alarm, Clock, SampleDelay
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.coordinator.transaction.states import TransactionState
 from kafkalab.engine.coordinator.transaction.transitions import partitions_of
@@ -71,7 +71,7 @@ class TransactionTelemetry:
             value = self._by_id.get(transactional_id)
             self._sink.level(TransactionKey(transactional_id), None if value is None else self._level(value))
         if self._changed:
-            self._timer.set(0, self._flush)
+            self._timer.set(SampleDelay(0), self._flush)
 
     def _level(self, value: TransactionLogValue) -> TransactionLevel:
         return TransactionLevel(

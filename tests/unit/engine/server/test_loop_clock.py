@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.server import loop_clock
 from kafkalab.engine.server.loop_clock import CANCELLED_MIN, TRAFFIC_DEADLINES, LoopClock
 from tests.support.fakes.manual_clock import ManualClock
@@ -59,6 +60,25 @@ def test_cancelled_deadlines_cost_neither_timers_nor_memory(loop: ManualLoop) ->
     assert len(loop.clock._deadlines) < 2 * CANCELLED_MIN
     loop.time.advance(60_000)
     assert ran.is_set()
+
+
+def test_samples_run_once_when_they_are_asked_for_and_other_timers_keep_their_time(loop: ManualLoop) -> None:
+    ran: list[str] = []
+
+    def first() -> None:
+        loop.clock.call_later(SampleDelay(0), partial(ran.append, "rest"))
+        loop.clock.call_later(SampleDelay(50), partial(ran.append, "next"))
+        overtaken.cancel()
+
+    loop.clock.call_later(SampleDelay(50), first)
+    overtaken = loop.clock.call_later(SampleDelay(50), pytest.fail)
+    loop.clock.call_later(SampleDelay(500), partial(ran.append, "slow"))
+    loop.clock.call_later(10, partial(ran.append, "timer"))
+    loop.clock.sample_now()
+    assert ran == ["slow", "rest"]
+    loop.time.advance(1_000)
+    loop.clock.sample_now()
+    assert ran == ["slow", "rest", "timer", "next"]
 
 
 def test_a_callback_that_fails_does_not_stop_the_others(loop: ManualLoop) -> None:
