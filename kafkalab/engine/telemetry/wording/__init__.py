@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.wording import clients, contact, faults, groups, logs, nodes, partitions, rules, settings
+from kafkalab.engine.telemetry.wording import clients, contact, faults, groups, logs, nodes, partitions, recorded, rules, settings
 from kafkalab.engine.telemetry.wording.voice import Voice, Wordings, Words
 
 WORDINGS: Final[Wordings] = {
@@ -20,6 +20,7 @@ WORDINGS: Final[Wordings] = {
     **logs.WORDINGS,
     **nodes.WORDINGS,
     **partitions.WORDINGS,
+    **recorded.WORDINGS,
     **rules.WORDINGS,
     **settings.WORDINGS,
 }

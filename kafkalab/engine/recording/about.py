@@ -1,0 +1,35 @@
+"""What a recording says of itself and of its cluster."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from kafkalab.version import __version__
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordedNode:
+    """A node that the cluster had when the recording began."""
+
+    node_id: int
+    is_broker: bool
+    is_controller: bool
+    address: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class About:
+    """The facts that telemetry does not carry."""
+
+    source: str = ""
+    """What made the recording: ``window``, ``Lab``, ``pytest``, or a command such as ``serve``."""
+    title: str = ""
+    """The name of the cluster, test, scenario or seed."""
+    version: str = __version__
+    cluster_id: str = ""
+    bootstrap_servers: str = ""
+    nodes: tuple[RecordedNode, ...] = ()
+    is_virtual_time: bool = False
+    has_contents: bool = True
+    """False if the keys, values and headers of records were left out."""
+    failure_ms: float | None = None
