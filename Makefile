@@ -43,10 +43,10 @@ serve: $(STAMPS)/packages
 	@$(BIN)/kafkalab serve $(ARGS)
 
 # Many tests wait for time-outs of a real cluster: a few at once take little more than the slowest.
-test: $(STAMPS)/dev
+test: $(STAMPS)/compiled
 	QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -m "not oracle and not thorough" -n $(WORKERS) --dist worksteal $(ARGS)
 
-thorough: $(STAMPS)/dev
+thorough: $(STAMPS)/compiled
 	QT_QPA_PLATFORM=offscreen $(BIN)/python -m pytest -q -m thorough -n $(WORKERS) --dist worksteal $(ARGS)
 
 quick: $(STAMPS)/dev
@@ -100,6 +100,12 @@ $(STAMPS)/run: $(STAMPS)/packages packaging/linux/qt_system_packages.py
 
 $(STAMPS)/dev: $(STAMPS)/run
 	$(BIN)/python -m pip install --quiet --disable-pip-version-check --editable '.[dev]'
+	@touch $@
+
+# In a new checkout each worker would compile all tests at the same time, which takes three times as long as reading them compiled.
+# Errors are left to the run itself.
+$(STAMPS)/compiled: $(STAMPS)/dev
+	for half in tests/unit --ignore=tests/unit; do $(BIN)/python -m pytest -q --collect-only $$half >/dev/null 2>&1 & done; wait
 	@touch $@
 
 $(STAMPS)/installers: $(STAMPS)/run
