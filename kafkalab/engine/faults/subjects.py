@@ -1,7 +1,8 @@
 """What a request is about: its partitions, topics, groups and transactional ids, in any API and version.
 
 Requests are dicts here, as they are encoded. Kafka's message definitions use a few names for these fields, so one walk serves all
-APIs. The same walk takes subjects out of a request, so that a broker handles only the rest.
+APIs. The same walk takes subjects out of a request, so that a broker handles only the rest. The capture
+reads the same tables, so that a filter and a rule mean the same by a topic or a group.
 """
 
 from __future__ import annotations
@@ -19,17 +20,17 @@ TOPIC_FIELDS: Final = ("name", "topic", "topic_name")
 PARTITION_FIELDS: Final = ("partition_index", "index", "partition", "partition_id")
 SUBJECTS_NAMED_MAX: Final = 3
 
-_LISTS: Final = {
+SUBJECT_LISTS: Final = {
     **dict.fromkeys(("topics", "topic_data", "topic_names", "topic_partitions", "v3_and_below_topics"), "topic"),
     **dict.fromkeys(("partitions", "partition_data", "partition_indexes"), "partition"),
     **dict.fromkeys(("groups", "group_ids", "groups_names"), "group"),
     **dict.fromkeys(("transactions", "transactional_ids"), "transactional_id"),
-    **dict.fromkeys(("coordinator_keys", "resources", "markers", "dirs"), ""),
+    **dict.fromkeys(("coordinator_keys", "resources", "markers", "dirs", "directories"), ""),
 }
 """Arrays, and what their elements are."""
-_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id", "v3_and_below_transactional_id": "transactional_id"}
-_KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
-_RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
+SUBJECT_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id", "v3_and_below_transactional_id": "transactional_id"}
+KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
+RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
 _ONLY_OF_GROUP: Final = ApiKey.CONSUMER_GROUP_HEARTBEAT
 """It lists topics only when they change."""
 
@@ -91,24 +92,24 @@ def _sift(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: 
     if not isinstance(part, Mapping):
         return part if keeps(outer._replace(**{kind: part}) if kind else outer) else None
     subject = outer._replace(**_own_names(part, kind, name_of))
-    array = next((name for name in part if name in _LISTS and part[name]), None)
+    array = next((name for name in part if name in SUBJECT_LISTS and part[name]), None)
     if array is None:
         return part if keeps(subject) else None
-    inner = _KEY_TYPES.get(part["key_type"], "") if "key_type" in part else _LISTS[array]
+    inner = KEY_TYPES.get(part["key_type"], "") if "key_type" in part else SUBJECT_LISTS[array]
     kept = [rest for element in part[array] if (rest := _sift(element, inner, subject, name_of, keeps)) is not None]
     return {**part, array: kept} if kept else None
 
 
 def _own_names(part: Mapping[str, Any], kind: str, name_of: TopicNames) -> dict[str, Any]:
-    names = {meant: part[field] for field, meant in _IDS.items() if field in part}
+    names = {meant: part[field] for field, meant in SUBJECT_IDS.items() if field in part}
     if kind == "topic":
         topic_id = names["topic_id"] = part.get("topic_id")
         names["topic"] = next((part[field] for field in TOPIC_FIELDS if part.get(field)), None) or name_of(topic_id)
     elif kind == "partition":
         names["partition"] = next(part[field] for field in PARTITION_FIELDS if field in part)
-    elif "key" in part and (meant := _KEY_TYPES.get(part.get("key_type", 0))):
+    elif "key" in part and (meant := KEY_TYPES.get(part.get("key_type", 0))):
         names[meant] = part["key"]
-    elif "resource_name" in part and (meant := _RESOURCE_TYPES.get(part["resource_type"])):
+    elif "resource_name" in part and (meant := RESOURCE_TYPES.get(part["resource_type"])):
         names[meant] = part["resource_name"]
     return names
 
@@ -128,11 +129,11 @@ def _conditions(layout: Layout) -> set[str]:
     found: set[str] = set()
     for field in layout.fields:
         if field.name == "coordinator_keys":
-            found.update(_KEY_TYPES.values())
+            found.update(KEY_TYPES.values())
         elif field.name == "resources":
-            found.update(_RESOURCE_TYPES.values())
-        elif field.name in _LISTS and field.is_array:
-            found |= {_LISTS[field.name]} | (set() if field.message is None else _conditions(field.message))
-        elif field.name in _IDS:
-            found.add(_IDS[field.name])
+            found.update(RESOURCE_TYPES.values())
+        elif field.name in SUBJECT_LISTS and field.is_array:
+            found |= {SUBJECT_LISTS[field.name]} | (set() if field.message is None else _conditions(field.message))
+        elif field.name in SUBJECT_IDS:
+            found.add(SUBJECT_IDS[field.name])
     return found
