@@ -44,14 +44,14 @@ def writer_for(path: Path) -> Callable[[Sequence[Row], IO[bytes]], None]:
     return WRITERS[path.suffix.lower()]
 
 
-def export_rows(rows: Sequence[Row], path: Path) -> None:
+def export_rows(rows: Sequence[Row], path: Path, *, replaces: bool = True) -> None:
     """Write a file in the format that its name ends with. An existing file is replaced only by a complete one.
 
     :raises ValueError: for another ending.
-    :raises OSError: when the file cannot be written.
+    :raises OSError: when the file cannot be written, or exists and must not be replaced.
     """
     write = writer_for(path)
-    with whole_file(path) as file:
+    with whole_file(path, replaces=replaces) as file:
         write(rows, file)
 
 

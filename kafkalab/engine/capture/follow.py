@@ -7,6 +7,7 @@ from typing import Final
 
 from kafkalab.engine.capture.partitions import PartitionFacts, partitions_of
 from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.tree import FieldNode
 from kafkalab.engine.protocol.apis import ApiKey
 
 REBALANCE_PAUSE_MS: Final = 30_000
@@ -18,10 +19,19 @@ _OF_MEMBERS: Final = frozenset(
 )
 
 
-def record_of(row: Row) -> tuple[str, int, int] | None:
-    """Topic, partition and offset of the first record that a row has written or fetched, or of the last that it has committed."""
+def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int] | None:
+    """Topic, partition and offset of the first record that a row has written or fetched, or of the last that it has committed.
+
+    :param chosen: the node of another record in the row's trees.
+    """
     for facts in partitions_of(row) if row.api_key in _OF_RECORDS else ():
-        if row.api_key == ApiKey.FETCH:
+        if chosen is not None and chosen.record is not None:
+            if (facts.topic, facts.partition) != (chosen.topic, chosen.partition) or facts.offset < 0:
+                continue
+            # A producer numbers the records of a batch from its own base offset.
+            shift = facts.offset - facts.batches[0].header.base_offset if row.api_key == ApiKey.PRODUCE else 0
+            offset = chosen.record.offset + shift
+        elif row.api_key == ApiKey.FETCH:
             offset = max(facts.asked_offset, facts.batches[0].header.base_offset) if facts.batches else -1
         else:
             offset = facts.offset if row.api_key == ApiKey.PRODUCE else facts.asked_offset - 1

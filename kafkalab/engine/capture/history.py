@@ -10,12 +10,19 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.packing import CLOSED, unpack
+from kafkalab.engine.capture.retries import Retries
 from kafkalab.engine.capture.row import Row, RowOrigin
+from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.ring import Cursor, Delivery, RingUpdate, RowChunk
 
 _ARRIVAL: Final = attrgetter("arrived_ms")
 ORDER: Final = attrgetter("arrived_ms", "number")
 _WITHOUT_ANSWER: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.UNANSWERED})
+_PRODUCE: Final = int(ApiKey.PRODUCE)
+_OF_READERS: Final = frozenset(
+    {ApiKey.JOIN_GROUP, ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT}
+)
+MEMBERSHIPS_MAX: Final = 10_000
 
 
 class HistoryChange(NamedTuple):
@@ -44,6 +51,8 @@ class RequestHistory:
         self._keeps_rows = keeps_rows
         self._floors: Mapping[int, int] = {}
         self._topic_names: dict[uuid.UUID, str] = {}
+        self._memberships: dict[str, dict[str, set[str]]] = {}
+        self._retries = Retries()
 
     def all_rows(self) -> list[Row]:
         """The finished and the unfinished rows, by arrival."""
@@ -59,7 +68,7 @@ class RequestHistory:
         """Apply what the ring returned for :attr:`cursor`."""
         count = len(self.rows)
         if update.cursor.ring_id != self.cursor.ring_id:
-            self.rows, self._topic_names = [], {}
+            self.rows, self._topic_names, self._memberships = [], {}, {}
         elif update.floors != self._floors:
             self._floors = update.floors
             self.rows = self.kept(self.rows)
@@ -70,15 +79,26 @@ class RequestHistory:
         now_ms = time.monotonic() * 1000
         self.unfinished = self._rows_of([(0, 0, chunk._replace(ended_ms=now_ms)) for chunk in update.unfinished], update.since_ms)
         finished = self._rows_of(update.finished, update.since_ms)
+        for row in finished:
+            if row.api_key == _PRODUCE:
+                self._retries.read(row)
+            elif self._keeps_rows and row.api_key in _OF_READERS:
+                self._note_membership(row)
         if self._keeps_rows:
             merged(self.rows, finished)
         return HistoryChange(finished, has_dropped)
+
+    def _note_membership(self, row: Row) -> None:
+        for group in row.groups:
+            self._memberships.setdefault(row.client_id, {}).setdefault(group, set()).update(row.topics)
+        if len(self._memberships) > MEMBERSHIPS_MAX:
+            del self._memberships[next(iter(self._memberships))]
 
     def _rows_of(self, chunks: Iterable[tuple[int, int, RowChunk]], since_ms: float) -> list[Row]:
         rows = []
         for sequence, queue, chunk in chunks:
             connection, packed_rows = unpack(chunk)
-            origin = RowOrigin(connection, chunk.kind, chunk.delivery, chunk.cause, self._topic_names, queue, sequence)
+            origin = RowOrigin(connection, chunk.kind, chunk.delivery, chunk.cause, self._topic_names, queue, sequence, self._memberships)
             for packed in packed_rows:
                 row = Row(origin, packed)
                 if chunk.ended_ms and row.api_key == CLOSED:

@@ -52,6 +52,7 @@ class Rare(NamedTuple):
     throttled_ms: float = 0.0
     rule: tuple[Any, ...] = ()
     detail: str = ""
+    duplicates: tuple[tuple[str, int, int], ...] = ()  # topic, partition and the offset of the earlier batch; -1: not appended again
 
 
 PackedRow = tuple[int, int, int, int, float, float, float, float, bytes, bytes, int, tuple[str, ...], tuple[Any, ...]]

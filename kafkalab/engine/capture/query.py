@@ -42,13 +42,14 @@ STATES: Final[dict[str, Test]] = {
     "idle": lambda row: row.origin.kind == IDLE_KIND,
     "connection": lambda row: row.api_key < 0,
     "rule": lambda row: row.rule is not None,
+    "duplicate": operator.attrgetter("duplicates"),
     "node": lambda row: row.origin.connection.peer_node_id >= 0,
 }
 """The values of ``is:``."""
 _NAMES: Final[dict[str, Callable[[Row], tuple[str, ...]]]] = {
     "client": lambda row: (row.origin.connection.client_id,),
     "topic": operator.attrgetter("topics"),
-    "group": operator.attrgetter("groups"),
+    "group": operator.attrgetter("concerned_groups"),
     "transaction": lambda row: (row.transactional_id,) if row.transactional_id else (),
     "user": lambda row: (row.origin.connection.principal.partition(":")[2],),
 }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Mapping
+from types import MappingProxyType
 from typing import Any, Final, Literal, NamedTuple
 
 from kafkalab.engine.capture.fields import MessageFields, fields_of
@@ -33,6 +34,17 @@ class RowOrigin(NamedTuple):
     topic_names: Mapping[uuid.UUID, str]
     queue: int = 0
     sequence: int = 0
+    memberships: Mapping[str, Mapping[str, set[str]]] = MappingProxyType({})
+    """The topics that each client id has named to each group."""
+
+
+class Duplicate(NamedTuple):
+    """A batch of a Produce that the log already had."""
+
+    topic: str
+    partition: int
+    earlier_offset: int
+    """Where it was appended before; -1 if the broker recognised an idempotent producer's retry, and appended nothing."""
 
 
 class Timing(NamedTuple):
@@ -182,6 +194,23 @@ class Row:
     @property
     def groups(self) -> tuple[str, ...]:
         return self._rare.groups
+
+    @property
+    def concerned_groups(self) -> tuple[str, ...]:
+        """Its groups. A Fetch names none, so it has those in which its client id reads one of its topics, or any that is not known yet."""
+        if self.api_key != ApiKey.FETCH:
+            return self._rare.groups
+        own = self.origin.memberships.get(self.origin.connection.client_id, {})
+        return tuple([group for group, topics in list(own.items()) if not topics or not topics.isdisjoint(self.topics)])
+
+    @property
+    def duplicates(self) -> list[Duplicate]:
+        """The batches of a Produce that were sent before."""
+        return list(map(Duplicate._make, self._rare.duplicates))
+
+    def mark_duplicate(self, topic: str, partition: int, earlier_offset: int) -> None:
+        """For the history, before it hands the row out."""
+        self._rare = self._rare._replace(duplicates=(*self._rare.duplicates, (topic, partition, earlier_offset)))
 
     @property
     def transactional_id(self) -> str:

@@ -24,6 +24,7 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions, subscribed_topics
+from kafkalab.engine.faults.subjects import PARTITION_FIELDS
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.record.batch import HEADER_BYTES, VARLONG_BYTES_MAX, BatchHeader, Record, read_varint, records_of
 from kafkalab.engine.record.compression import Codec
@@ -74,6 +75,7 @@ class FieldNode(NamedTuple):
     value: Any = None
     record: Record | None = None  # for a record, and for its key, value and headers
     topic: str = ""  # of the record
+    partition: int = -1  # only in the node of the whole record
 
 
 def request_tree(row: Row, say: Voice) -> list[FieldNode]:
@@ -126,6 +128,7 @@ class _TreeBuilder:
         self._message = message
         self._say = say
         self._topic = ""
+        self._partition = -1
         self._records_left = RECORDS_SHOWN_MAX
 
     def nodes(self) -> list[FieldNode]:
@@ -169,6 +172,8 @@ class _TreeBuilder:
             return self._record_set(name, span)
         if value and (name == "topic_id" or name in NAME_FIELDS):
             self._topic = self._row.topic_name(value) if isinstance(value, uuid.UUID) else value
+        elif name in PARTITION_FIELDS:
+            self._partition = value
         leaf = self._leaf(name, value, start, end)
         if span.field.kafka_type == "error_code":
             return leaf._replace(note=Errors.name_of(value))
@@ -258,7 +263,9 @@ class _TreeBuilder:
             FieldNode("headers", _shown_list([one.name for one in named]), "", *headers, named, record.headers, record, self._topic),
         ]
         marker = decode_key(record.key) if is_control else None
-        return FieldNode(f"record {index}", "", "" if marker is None else marker.name, *whole, children, None, record, self._topic)
+        return FieldNode(
+            f"record {index}", "", "" if marker is None else marker.name, *whole, children, None, record, self._topic, self._partition
+        )
 
 
 def _shown_list(texts: Sequence[str]) -> str:

@@ -115,7 +115,7 @@ def tone_of(row: Row) -> Tone:
     """How much attention a row deserves."""
     if row.kind != "request":
         return "warning" if row.cause in (ClosingCause.RULE, ClosingCause.REFUSED, ClosingCause.KILLED, ClosingCause.CRASHED) else "quiet"
-    if row.error_code and not is_routine_error(row.api, row.error):
+    if (row.error_code and not is_routine_error(row.api, row.error)) or any(one.earlier_offset >= 0 for one in row.duplicates):
         return "error"
     # A consumer that is closed leaves its last fetch behind.
     is_left_behind = row.api_key == ApiKey.FETCH and row.cause is ClosingCause.CLIENT
@@ -276,11 +276,20 @@ _ASKED: Final[dict[int, _Words]] = {
 # --- responses without errors --------------------------------------------------------------------
 
 
+def _offset(offset: int, earlier_offset: int | None, say: Voice) -> str:
+    if earlier_offset is None:
+        return say.tr("offset {offset}").format(offset=say.number(offset)) if offset >= 0 else say.tr("no offset")
+    if earlier_offset < 0:
+        return say.tr("a duplicate of {offset}: recognised, not appended").format(offset=say.number(offset))
+    return say.tr("offset {offset}: a duplicate of {earlier}").format(offset=say.number(offset), earlier=say.number(earlier_offset))
+
+
 def _answered_offsets(row: Row, response: Any, say: Voice) -> str:
     partitions = partitions_of(row)
-    offsets = [
-        say.tr("offset {offset}").format(offset=say.number(one.offset)) if one.offset >= 0 else say.tr("no offset") for one in partitions
-    ]
+    earlier = {(one.topic, one.partition): one.earlier_offset for one in row.duplicates}
+    # Duplicates come first, since only a few partitions are named.
+    partitions.sort(key=lambda one: (one.topic, one.partition) not in earlier)
+    offsets = [_offset(one.offset, earlier.get((one.topic, one.partition)), say) for one in partitions]
     return offsets[0] if len(offsets) == 1 else _listed((f"{one}: {offset}" for one, offset in zip(partitions, offsets, strict=True)), say)
 
 

@@ -298,6 +298,19 @@ def test_a_record_a_transaction_and_a_rebalance_are_followed(live: LiveWindow, v
         assert {"pay-api", "billing-1"} <= clients
         follow("EndTxn", "transaction", {"InitProducerId", "Produce", "EndTxn"})
         assert follow("SyncGroup", "rebalance", {"JoinGroup", "SyncGroup"}) == {"billing-1"}
+        live.context.show_link(Link.group("billing"))
+        live.trigger("requests.show")
+        live.wait(lambda: {"JoinGroup", "Fetch"} <= {row.api for row in view.model.rows} and set(column(view, CLIENT)) == {"billing-1"})
+
+
+def test_the_selected_record_is_followed(live: LiveWindow, view: RequestsView, wire: Wire) -> None:
+    wire.ask(produce("payments", b"first", b"second"))
+    select(live, view, "Produce")
+    request, response = view.detail.trees
+    first = int(field(response, "base_offset").text(1))
+    for item, offset in ((field(request, "record 1").child(0), first + 1), (field(request, "acks"), first)):
+        request.setCurrentItem(item)
+        assert view.trails["requests.follow_record"].title == f"The record at offset {offset:,} of payments-0"
 
 
 def test_other_pages_lead_to_their_requests_which_are_exported(live: LiveWindow, view: RequestsView, wire: Wire, tmp_path: Path) -> None:

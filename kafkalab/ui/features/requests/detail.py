@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QSplitter, QWidget
 
 from kafkalab.engine.capture.row import Row
@@ -53,9 +53,13 @@ def splitter(orientation: Qt.Orientation, *parts: tuple[QWidget, int]) -> QSplit
 class RequestDetail(QWidget):
     """The bytes are those of the message in which a field was chosen last."""
 
+    record_changed = Signal()
+
     def __init__(self, context: WindowContext, wording: RowWording) -> None:
         super().__init__()
         self.row: Row | None = None
+        self.record: FieldNode | None = None
+        """The record that is selected in a tree."""
         self.messages = ShownMessage(), ShownMessage()
         self._context = context
         self._wording = wording
@@ -100,6 +104,8 @@ class RequestDetail(QWidget):
     def show_row(self, row: Row | None) -> None:
         """Show a row, or none. While a request waits, only its time changes."""
         before, self.row, say = self.row, row, self._wording.say
+        if row is None or before is None or row.id != before.id:
+            self.record = None
         parts = [f"{name} {duration(spent_ms, say)}" for name, spent_ms in ([] if row is None else time_spent(row, say))]
         self.time_spent.setText(" · ".join(part.replace(" ", "\N{NO-BREAK SPACE}") for part in parts))
         if row is None or not row.api:
@@ -136,6 +142,12 @@ class RequestDetail(QWidget):
         if self.row is None:
             self._remarks[REQUEST].set_text(tr("Select one above to see its fields."))
         self._show_bytes(REQUEST)
+        self._choose_record(None)
+
+    def _choose_record(self, record: FieldNode | None) -> None:
+        if record is not self.record:
+            self.record = record
+            self.record_changed.emit()
 
     def _show_bytes(self, side: int) -> None:
         self._side, message = side, self.messages[side]
@@ -147,6 +159,7 @@ class RequestDetail(QWidget):
         if side != self._side:
             self._show_bytes(side)
         self.bytes.light(range(node.start, node.end))
+        self._choose_record(self.trees[side].chosen_record())
 
     def _light_field(self, position: int) -> None:
         path = path_at(self.messages[self._side].fields, position)

@@ -7,6 +7,7 @@ from typing import Final
 
 from kafkalab.engine.capture.follow import follow_rebalance, follow_record, follow_transaction, record_of
 from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.tree import FieldNode
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.requests_focus import Picked
 from kafkalab.ui.theme.formats import format_count
@@ -14,10 +15,10 @@ from kafkalab.ui.theme.formats import format_count
 _OF_MEMBERS: Final = frozenset({"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat"})
 
 
-def trails_of(row: Row | None) -> dict[str, Picked]:
-    """By the id of the action that follows each."""
+def trails_of(row: Row | None, chosen: FieldNode | None) -> dict[str, Picked]:
+    """By the id of the action that follows each. ``chosen`` is the record that is selected in the row."""
     trails = {}
-    if row is not None and (record := record_of(row)) is not None:
+    if row is not None and (record := record_of(row, chosen)) is not None:
         topic, partition, offset = record
         title = tr("The record at offset {offset} of {partition}").format(offset=format_count(offset), partition=f"{topic}-{partition}")
         trails["requests.follow_record"] = Picked(title, partial(follow_record, topic=topic, partition=partition, offset=offset))

@@ -84,6 +84,13 @@ class MessageTree(ValueTree):
             self.setCurrentItem(item)
             self.scrollToItem(item)
 
+    def chosen_record(self) -> FieldNode | None:
+        """The record that is selected, or that contains the selected field."""
+        item: QTreeWidgetItem | None = next(iter(self.selectedItems()), None)
+        while isinstance(item, _FieldItem) and item.node.partition < 0:
+            item = item.parent()
+        return item.node if isinstance(item, _FieldItem) else None
+
     def _open(self, items: Sequence[_FieldItem]) -> None:
         elements = [item for item in items if item.node.name.startswith(("[", "record "))]
         for item in items:

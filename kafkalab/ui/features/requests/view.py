@@ -87,6 +87,7 @@ class RequestsView(QWidget):
         self.bar.back.clicked.connect(lambda: self.pick(None))
         self.bar.forms.idToggled.connect(self._choose_form)
         self.table.chosen.connect(self._show_choice)
+        self.detail.record_changed.connect(self._show_choice)
         self.table.moved.connect(self._show_newest_link)
         self.table.menu_opening.connect(self.fill_menu)
         self.newest.clicked.connect(self.table.show_newest)
@@ -241,7 +242,7 @@ class RequestsView(QWidget):
         if self.isVisible():
             requests_of(self._context).row = row
         self.detail.show_row(row)
-        self.trails = trails_of(row)
+        self.trails = trails_of(row, self.detail.record)
         for name, link in self.links.items():
             link.setVisible(name in self.trails and self.trails[name].title != self.bar.title.whole_text())
         self._show_newest_link()

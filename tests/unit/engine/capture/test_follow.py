@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from kafkalab.engine.capture.cutting import HEADERS_MAX
-from kafkalab.engine.capture.follow import follow, follow_record, follow_transaction
+from kafkalab.engine.capture.follow import follow, follow_record, follow_transaction, record_of
+from kafkalab.engine.capture.query import parse_filter
+from kafkalab.engine.capture.retries import Retries
 from kafkalab.engine.capture.row import Row
+from kafkalab.engine.capture.tree import FieldNode, request_tree, response_tree
+from kafkalab.engine.capture.wording import answered, tone_of
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.ring import Delivery
+from kafkalab.engine.telemetry.wording.voice import Voice
 from tests.support.clients.wire import fetch, produce
 from tests.unit.engine.capture.rows import fetched, produced, row_of
 
@@ -83,3 +89,30 @@ def test_a_transaction_has_its_retried_end_and_its_markers() -> None:
     foreign, second = marker(8), [own(ApiKey.ADD_OFFSETS_TO_TXN), own(ApiKey.END_TXN), marker(7)]
     rows = [*first, foreign, *second]
     assert [follow_transaction(rows, row) for row in (first[1], second[0], foreign)] == [first, second, []]
+
+
+def test_the_chosen_record_is_followed_instead_of_the_first() -> None:
+    def records(nodes: Sequence[FieldNode]) -> list[FieldNode]:
+        return [found for node in nodes for found in ([node] if node.partition >= 0 else records(node.children))]
+
+    written = row_of(produce("t", b"a", b"b", b"c"), produced("t", 5))
+    assert [record_of(written, one) for one in records(request_tree(written, Voice()))] == [("t", 0, 5), ("t", 0, 6), ("t", 0, 7)]
+    read = row_of(fetch("t", 5), fetched("t", stored(5, b"a") + stored(6, b"b")))
+    assert record_of(read, records(response_tree(read, Voice()))[1]) == ("t", 0, 6)
+    refused = row_of(produce("t", b"a"), produced("t", -1, 6), error_code=6)
+    assert record_of(refused, records(request_tree(refused, Voice()))[0]) is None
+
+
+def test_a_batch_that_is_sent_again_after_a_lost_answer_is_a_duplicate() -> None:
+    rows = [
+        row_of(produce("t", b"a"), produced("t", 3)),
+        row_of(produce("t", b"a"), produced("t", 4), delivery=Delivery.LOST),
+        row_of(produce("t", b"a"), produced("t", 5), client_id="another"),
+        row_of(produce("t", b"b"), produced("t", 6)),
+        row_of(produce("t", b"a"), produced("t", 7)),
+    ]
+    retries = Retries()
+    for row in rows:
+        retries.read(row)
+    assert parse_filter("is:duplicate").select(rows) == rows[-1:]
+    assert (answered(rows[-1], Voice()), tone_of(rows[-1])) == ("offset 7: a duplicate of 4", "error")
