@@ -39,6 +39,11 @@ CLIENTS_NAME: Final = "clients"
 NONE_WORD: Final = "none"
 """None in an order."""
 _TRUE: Final = frozenset({"true", "yes"})
+_FALSE: Final = frozenset({"false", "no"})
+_WITH_LENIENT_FLAGS: Final = frozenset(
+    {"add_acl", "remove_acl", "elect_leaders", "delay", "lose", "slow", "move_replicas", "reset_offsets"}
+)
+"""Scripts written for 0.1.0 may rely on these orders reading any other value of a flag as false."""
 
 F = TypeVar("F", bound=Callable[..., Any])
 NameOf = Callable[[int], str]
@@ -221,6 +226,8 @@ class Command:
                 if known is not None and known.kind is Kind.FLAG and not is_pair:
                     named[known.name] = True
                 elif known is not None and is_pair:
+                    if known.kind is Kind.FLAG and value.lower() not in _TRUE | _FALSE and self.name not in _WITH_LENIENT_FLAGS:
+                        raise ValueError(f"{value!r} is neither true nor false")
                     named[known.name] = known.read(value)
                 elif is_pair and settings is not None:
                     given[key] = None if value == NONE_WORD else value

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
+from kafkalab.engine.cluster.arguments import check_types
 from kafkalab.engine.cluster.command import FAULTS, NodeId, Settings, Spoken, command
 from kafkalab.engine.cluster.errors import HostError, RuleRefused
-from kafkalab.engine.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, held_in, refusing
+from kafkalab.engine.cluster.nodes.rule_control import WAIT_TIMEOUT_S, AddedRule, RuleControl, check_timeout, held_in, refusing
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.classics import CLASSICS, classic_named, classic_rule
 from kafkalab.engine.faults.rule_book import Release
@@ -24,9 +25,13 @@ Dropped = Annotated[str, DROPS]
 ClassicName = Annotated[str, tuple(CLASSICS)]
 
 
+def _rule_of(arguments: Mapping[str, Any]) -> Rule:
+    return Rule(**{name: value for name, value in arguments.items() if name not in ("self", "replaces")})
+
+
 def _says_add_rule(call: Spoken) -> str:
     try:
-        return rule_words(checked(Rule(**call.values)))
+        return rule_words(checked(_rule_of(call.values)))
     except InvalidRule:
         return translatable("Add a rule")
 
@@ -80,6 +85,7 @@ class RuleCommands:
         times: int | None = None,
         probability: float = 1.0,
         seed: int | None = None,
+        replaces: int | None = None,
     ) -> AddedRule:
         """Break the requests that meet all given conditions, with one effect. Of several rules, the first that hits wins.
 
@@ -98,14 +104,15 @@ class RuleCommands:
         :param after: let this many matching requests pass first.
         :param times: hit this often in the whole cluster; None is always.
         :param seed: of the chances for ``probability``; None takes a random one.
+        :param replaces: the id of a rule that is removed, and whose place in the order this one takes.
         :raises RuleRefused: when the rule is not valid; the message has the nearest valid choice.
         """
-        arguments = {name: value for name, value in locals().items() if name != "self"}
         with refusing():
-            rule = checked(Rule(**arguments))
+            rule = checked(_rule_of(locals()))
+        check_types(RuleRefused, int | None, replaces=replaces)
         if rule.node is not None:
             self._supervisor.node(rule.node)
-        return self._rules.add(rule)
+        return self._rules.add(rule, replaces=replaces)
 
     @command(_says_break_client, title="Break a client", tip="Adds the rule for one of the faults that every client meets.", menu=FAULTS)
     def break_client(self, fault: ClassicName, client: str | None = None, *, times: int | None = 1, after: int = 0) -> AddedRule:
@@ -120,7 +127,7 @@ class RuleCommands:
     @command(_says_switch_rule, title="Switch a rule", tip="It keeps its place, its counts and the requests that it holds.", menu=FAULTS)
     def switch_rule(self, rule_id: int, *, on: bool = False) -> None:
         """Switch a rule off, or on again."""
-        self._rules.switch(rule_id, is_on=bool(on))
+        self._rules.switch(rule_id, is_on=on)
 
     @command("Remove rule {rule_id}", title="Remove a rule", tip="Requests that it holds or delays go on.", menu=FAULTS)
     def remove_rule(self, rule_id: int) -> None:
@@ -141,6 +148,7 @@ class RuleCommands:
         # Imported here, so that the window's process starts without the schemas.
         from kafkalab.engine.faults.held_fields import checked_edits
 
+        check_types(RuleRefused, Mapping | None, edits=edits)
         held = self._held_or_raise(request_id)
         with refusing():
             self._end_held(held, Release(held.id, checked_edits(held.fields, edits or {})))
@@ -167,6 +175,7 @@ class RuleCommands:
 
         :raises HostError: after the timeout.
         """
+        check_timeout(timeout)
         found: list[HeldRequest] = []
 
         def is_held(levels: Mapping[LevelKey, Level]) -> bool:
@@ -178,8 +187,9 @@ class RuleCommands:
         return found[0]
 
     def _held_or_raise(self, request_id: int) -> HeldRequest:
+        check_types(RuleRefused, int, request_id=request_id)
         held = {one.id: one for one in self.held()}
-        if not isinstance(request_id, int) or request_id not in held:
+        if request_id not in held:
             text = translatable("No request with the id {id} is held; its client may have disconnected. Held are: {ids}.")
             raise RuleRefused(text.format(id=request_id, ids=", ".join(map(str, held)) or translatable("none")))
         return held[request_id]

@@ -49,19 +49,23 @@ class RuleBook:
 
     @property
     def states(self) -> tuple[RuleState, ...]:
-        """All rules, the oldest first."""
+        """All rules, in the order in which they are tried."""
         return tuple(self._states.values())
 
     def get(self, rule_id: int) -> RuleState | None:
         """One rule; None if it was removed."""
         return self._states.get(rule_id)
 
-    def add(self, rule: Rule) -> RuleState:
-        """Append a rule. One with a probability has a seed."""
+    def add(self, rule: Rule, *, before: int | None = None) -> RuleState:
+        """Append a rule, or put it before another. One with a probability has a seed."""
         assert rule.probability == 1 or rule.seed is not None, "a run can be repeated"
         self._last_id += 1
         state = self._states[self._last_id] = RuleState(self._last_id, rule)
         self._chances[state.id] = Random(rule.seed or 0)
+        if before is not None:
+            order = list(self._states)
+            for later in order[order.index(before) : -1]:
+                self._states[later] = self._states.pop(later)
         return state
 
     def switch(self, rule_id: int, *, is_on: bool) -> None:
@@ -76,14 +80,13 @@ class RuleBook:
     def decide(self, matching: Collection[int]) -> RuleVerdict:
         """Count a request that matches these rules, and find the first that hits it."""
         hit = None
-        for rule_id in sorted(matching):
-            state = self._states.get(rule_id)
-            if state is None or not state.is_live:
+        for rule_id, state in list(self._states.items()):
+            if rule_id not in matching or not state.is_live:
                 continue
             is_hit = state.seen >= state.rule.after and self._chances[rule_id].random() < state.rule.probability
-            state = self._states[rule_id] = replace(state, seen=state.seen + 1, hits=state.hits + is_hit)
+            self._states[rule_id] = replace(state, seen=state.seen + 1, hits=state.hits + is_hit)
             if is_hit:
-                hit = state
+                hit = self._states[rule_id]
                 self._hits += 1
                 break
-        return RuleVerdict(hit, self._hits, tuple(state for one in matching if (state := self._states.get(one)) and state.is_spent))
+        return RuleVerdict(hit, self._hits, tuple(state for state in self._states.values() if state.id in matching and state.is_spent))

@@ -91,6 +91,35 @@ def test_after_and_times_count_matching_requests_and_the_first_rule_wins(lab: La
     assert [(rule.seen, rule.hits) for rule in (first, second, *others)] == [(4, 2), (3, 2), (0, 0), (0, 0), (0, 0)]
 
 
+def test_a_rule_takes_the_place_of_the_one_that_it_replaces(lab: Lab, client: RawClient, topic: str) -> None:
+    first, second = lab.add_rule("Produce", delay_ms=1), lab.add_rule("Produce", error="NOT_ENOUGH_REPLICAS")
+    with pytest.raises(RuleRefused, match="cannot give"):
+        lab.add_rule("Produce", error="NOT_COORDINATOR", replaces=first.id)
+    changed = lab.add_rule("Produce", error="MESSAGE_TOO_LARGE", replaces=first.id)
+    with pytest.raises(RuleRefused, match=f"There is no rule {first.id}"):
+        lab.add_rule("Produce", close=True, replaces=first.id)
+    assert [state.id for state in lab.rules()] == [changed.id, second.id] and not first.is_on
+    assert produce(client, topic) == {0: Errors.MESSAGE_TOO_LARGE}
+    changed.switch(False)
+    assert not lab.add_rule("Produce", close=True, replaces=changed.id).is_on
+
+
+def test_an_argument_of_the_wrong_type_is_named(lab: Lab) -> None:
+    rule = lab.add_rule("Produce", hold=True)
+    wrong: Any = [5]
+    for name, call in {
+        "edits": lambda: lab.release(1, wrong),
+        "request_id": lambda: lab.fail_held(wrong, "NOT_COORDINATOR"),
+        "rule_id": lambda: lab.remove_rule(wrong),
+        "replaces": lambda: lab.add_rule(close=True, replaces=wrong),
+        "on": lambda: rule.switch(wrong),
+        "hits": lambda: rule.wait(wrong),
+        "timeout": lambda: lab.wait_until_held(wrong),
+    }.items():
+        with pytest.raises(RuleRefused, match=rf"^{name} must be .*, not \[5\]\.$"):
+            call()
+
+
 def test_a_rule_is_switched_removed_and_reported(lab: Lab, client: RawClient, topic: str) -> None:
     reader = lab.hub.open_reader()
     with lab.add_rule("Produce", error="REQUEST_TIMED_OUT") as rule:

@@ -52,10 +52,15 @@ def test_an_invalid_order_is_answered_with_its_usage(line: str) -> None:
         parse_order(line)
 
 
-@pytest.mark.parametrize("word", ["drop=respons", "times=x", "colour=red"])
+@pytest.mark.parametrize("word", ["drop=respons", "times=x", "colour=red", "after-work=ture", "hold="])
 def test_the_wrong_word_of_an_order_is_named(word: str) -> None:
     with pytest.raises(ValueError, match=f"^Usage: add-rule .*; '{word}' does not fit"):
         parse_order(f"add-rule Produce topic=orders {word}")
+
+
+def test_the_orders_of_the_first_release_read_any_other_flag_value_as_false() -> None:
+    assert parse_order("delay 1 2 5 one-way=0").values["one_way"] is False
+    assert [parse_order(f"switch-rule 1 on={word}").values["on"] for word in ("True", "yes", "false", "NO")] == [True, True, False, False]
 
 
 def test_an_argument_may_be_spelled_as_in_python() -> None:

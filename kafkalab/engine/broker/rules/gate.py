@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
+from itertools import takewhile
 from typing import Final, cast
 
 from kafkalab.engine.broker.context import RequestContext
@@ -127,7 +128,7 @@ class RuleGate:
         matched = {rule_id: subjects for rule_id, rule in rules.items() if (subjects := request.matched(rule))}
         # A rule that corrupts needs the response to know whether it hits, so rules after it do not see the request.
         corrupting = {rule_id: rules[rule_id] for rule_id in matched if rules[rule_id].corrupt}
-        first = tuple(rule_id for rule_id in matched if not corrupting or rule_id < min(corrupting))
+        first = tuple(takewhile(lambda rule_id: rule_id not in corrupting, matched))
 
         def decided(hit: RuleState | None, number: int) -> None:
             if hit is not None:

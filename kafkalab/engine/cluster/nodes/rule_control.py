@@ -10,15 +10,18 @@ from dataclasses import replace
 from random import SystemRandom
 from typing import Any, Final, Self
 
+from kafkalab.engine.cluster.arguments import check_types
 from kafkalab.engine.cluster.errors import HostError, RuleRefused
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.rule_book import RuleBook, RuleVerdict
-from kafkalab.engine.faults.rule_checks import InvalidRule
+from kafkalab.engine.faults.rule_checks import InvalidRule, check_number
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, RulesKey
 from kafkalab.engine.telemetry.rules import Change, HeldRequest, Rule, RuleChanged, RulesLevel, RuleState
 
 WAIT_TIMEOUT_S: Final = 30.0
+WAIT_TIMEOUT_S_MAX: Final = 1e6
+"""Within ``threading.TIMEOUT_MAX`` on Windows."""
 SEED_MAX: Final = 9_999
 
 
@@ -29,6 +32,12 @@ def refusing() -> Iterator[None]:
         yield
     except InvalidRule as e:
         raise RuleRefused(*e.args) from None
+
+
+def check_timeout(timeout: float) -> None:
+    """Refuse a time to wait that is no number of seconds."""
+    with refusing():
+        check_number("timeout", timeout, 0.0, WAIT_TIMEOUT_S_MAX)
 
 
 def held_in(levels: Mapping[LevelKey, Level]) -> list[HeldRequest]:
@@ -63,18 +72,26 @@ class RuleControl:
         """The requests that nodes have reported as held."""
         return held_in(self._hub.levels())
 
-    def add(self, rule: Rule) -> AddedRule:
-        """Append a rule that was checked. One with a probability gets a seed, so that it can be repeated."""
+    def add(self, rule: Rule, *, replaces: int | None = None) -> AddedRule:
+        """Append a rule that was checked, or put it in another's place. One with a probability gets a seed, so that it can be repeated.
+
+        It gets a new id even then, so that verdicts under way and captured requests keep meaning the rule that they were made by.
+        """
         if rule.probability < 1 and rule.seed is None:
             rule = replace(rule, seed=SystemRandom().randint(1, SEED_MAX))
         with self._changing():
-            state = self._book.add(rule)
+            old = None if replaces is None else self._state_or_raise(replaces)
+            state = self._book.add(rule, before=replaces)
+            if old is not None:
+                self._book.switch(state.id, is_on=old.is_on)
+                self._remove(old)
             handle = self._handles[state.id] = AddedRule(self, state)
             self._announce(state, "added")
         return handle
 
     def switch(self, rule_id: int, *, is_on: bool) -> None:
         """Switch a rule on or off."""
+        check_types(RuleRefused, bool, on=is_on)
         with self._changing():
             if (state := self._state_or_raise(rule_id)).is_on != is_on:
                 self._book.switch(rule_id, is_on=is_on)
@@ -118,6 +135,7 @@ class RuleControl:
         self._announce(state, "removed")
 
     def _state_or_raise(self, rule_id: int) -> RuleState:
+        check_types(RuleRefused, int, rule_id=rule_id)
         state = self._book.get(rule_id)
         if state is None:
             ids = ", ".join(map(str, self._handles)) or translatable("none")
@@ -165,7 +183,7 @@ class AddedRule:
 
     def switch(self, on: bool) -> None:
         """Switch it on or off. It keeps its place, its counts and the requests that it holds."""
-        self._control.switch(self.id, is_on=bool(on))
+        self._control.switch(self.id, is_on=on)
 
     def remove(self) -> None:
         """Remove it, unless that was done. Requests that it holds or delays go on."""
@@ -176,6 +194,8 @@ class AddedRule:
 
         :raises HostError: after the timeout.
         """
+        check_types(RuleRefused, int, hits=hits)
+        check_timeout(timeout)
         if not self._control.wait_for(lambda: self.hits >= hits, timeout):
             text = translatable("Rule {rule} has {hits} of {wanted} hits after {seconds:g} s; matching requests: {seen}.")
             raise HostError(text.format(rule=self.id, hits=self.hits, wanted=hits, seconds=timeout, seen=self.seen))

@@ -17,9 +17,9 @@ RULES: Final = "Rules"
 HELD: Final = "Held"
 
 
-def adding(rule: Rule) -> Call:
-    """The command that adds a rule."""
-    return call("add_rule", **rule.arguments)
+def adding(rule: Rule, replaces: int | None = None) -> Call:
+    """The command that adds a rule, or puts it in the place of another."""
+    return call("add_rule", **rule.arguments, **({} if replaces is None else {"replaces": replaces}))
 
 
 def add_rule(context: WindowContext, rule: Rule) -> None:

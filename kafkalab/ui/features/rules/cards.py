@@ -43,13 +43,15 @@ class RuleCard(QFrame):
         self.copy = LinkLabel(tr("Copy as a test"))
         self.copy.setToolTip(tr("Copies a test for pytest that adds this rule."))
         self.copy.clicked.connect(self._copy)
+        self.edit = LinkLabel(tr("Edit…"))
+        self.edit.clicked.connect(self._edit)
         self.switch = QPushButton()
         self.switch.setMinimumWidth(96)
         self.switch.clicked.connect(self._switch)
         self.remove = QPushButton(tr("Remove"))
         self.remove.setToolTip(visible_lines(tr(COMMANDS["remove_rule"].marks.tip)))
         self.remove.clicked.connect(lambda: context.order(call("remove_rule", state.id)))
-        parts = (self._sign, label(name, "strong"), (self.sentence, 1), self.hits, self.copy, self.switch, self.remove)
+        parts = (self._sign, label(name, "strong"), (self.sentence, 1), self.hits, self.edit, self.copy, self.switch, self.remove)
         hbox(*parts, on=self, margins=(DOCK_PADDING, 6, 8, 6), spacing=10)
 
     def show_state(self, state: RuleState) -> None:
@@ -69,6 +71,11 @@ class RuleCard(QFrame):
             add_rule(self._context, state.rule)
         else:
             self._context.order(call("switch_rule", state.id, on=not state.is_on))
+
+    def _edit(self) -> None:
+        from kafkalab.ui.features.rules.dialog import RuleDialog
+
+        RuleDialog(self._context, self._state.rule, replaces=self._state.id).open()
 
     def _copy(self) -> None:
         cluster, rule = self._context.cluster, self._state.rule
@@ -153,7 +160,7 @@ class RuleBanners(_Cards):
         rules = self._context.cluster.rules
         live = [one for one in rules if one.is_live]
         ended = [one for one in reversed(rules) if not one.is_live and one.id in self.cards and self.isVisible()]
-        self._show_cards(sorted([*live, *ended][:BANNERS_MAX], key=lambda one: one.id))
+        self._show_cards(sorted([*live, *ended][:BANNERS_MAX], key=rules.index))
         self.more.setText(trn("{n} more rule is on", "{n} more rules are on", max(0, len(live) - BANNERS_MAX)))
         self.more.setVisible(len(live) > BANNERS_MAX)
         # Without a parent it would be shown as a window.

@@ -1,4 +1,4 @@
-"""The dialog for a new rule. It offers only the conditions, effects and errors that the chosen API has."""
+"""The dialog for a new or changed rule. It offers only the conditions, effects and errors that the chosen API has."""
 
 from __future__ import annotations
 
@@ -41,10 +41,20 @@ _EFFECTS: Final[Mapping[Effect, tuple[str, Mapping[str, Any]]]] = {
 
 
 class RuleDialog(ChangeDialog):
-    """Fields that do not apply are hidden, and are no part of the rule."""
+    """Fields that do not apply are hidden, and are no part of the rule.
 
-    def __init__(self, context: WindowContext, start: Rule) -> None:
-        super().__init__(context, tr("Add rule"), tr("Add rule"), "", width=560)
+    :param replaces: the id of ``start``, if that is to be edited.
+    """
+
+    def __init__(self, context: WindowContext, start: Rule, *, replaces: int | None = None) -> None:
+        if replaces is None:
+            super().__init__(context, tr("Add rule"), tr("Add rule"), "", width=560)
+        else:
+            note = tr("The changed rule keeps its place in the order. It gets a new number and new counts; held requests go on.")
+            super().__init__(context, tr("Edit rule {rule}").format(rule=replaces), tr("Change rule"), note, width=560)
+        self._replaces = replaces
+        self._exact: dict[tuple[str, object], object] = {}
+        """Numbers of the edited rule that their fields show rounded, by name and shown value."""
         self._is_built = False
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self._add_conditions(start)
@@ -57,7 +67,34 @@ class RuleDialog(ChangeDialog):
         self.after = self._number(tr("Let pass first"), 0, 0)
         self.chance = self.add_field(tr("Chance"), QDoubleSpinBox(minimum=0.01, maximum=100.0, value=100.0, suffix=" %"))
         self.seed = self._number(tr("Seed"), -1, -1, tr("random"))
+        if replaces is not None:
+            self._fill(start)
         self._is_built = True
+
+    def _fill(self, rule: Rule) -> None:
+        self.api.setCurrentIndex(self.api.findText(rule.api or tr("any API")))
+        if rule.node is not None:
+            if self.node.findData(rule.node) < 0:
+                self.node.addItem(self._context.cluster.node_name(rule.node), rule.node)
+            self.node.setCurrentIndex(self.node.findData(rule.node))
+        self._offer_what_fits()
+        self.then.setCurrentIndex(self.then.findData(rule.effect.value))
+        self.error.setCurrentIndex(max(0, self.error.findData(rule.error)))
+        self.after_work.setChecked(rule.after_work)
+        self.chance.setValue(rule.probability * 100)
+        numbers = (
+            (self.partition, rule.partition),
+            (self.duration, rule.delay_ms or rule.throttle_ms or None),
+            (self.times, rule.times or 0),
+            (self.after, rule.after),
+            (self.seed, rule.seed),
+        )
+        for field, number in numbers:
+            if number is not None:
+                field.setValue(min(round(number), INT32_MAX))
+        self._offer_what_fits()
+        shown = self._typed()
+        self._exact = {(name, getattr(shown, name)): getattr(rule, name) for name in ("delay_ms", "probability", "seed")}
 
     def _add_conditions(self, start: Rule) -> None:
         cluster = self._context.cluster
@@ -133,6 +170,11 @@ class RuleDialog(ChangeDialog):
 
         :raises InvalidRule: when it could never hit.
         """
+        rule = self._typed()
+        exact: dict[str, Any] = {name: value for (name, shown), value in self._exact.items() if getattr(rule, name) == shown}
+        return checked(replace(rule, **exact))
+
+    def _typed(self) -> Rule:
         is_shown, does = self.form.isRowVisible, _EFFECTS[Effect(self.then.currentData())][1]
         details = {"error": self.error.currentData(), "delay_ms": self.duration.value(), "throttle_ms": self.duration.value()}
         fields = {name: getattr(self, name) for name in ("client", "topic", "group", "transactional_id")}
@@ -149,14 +191,14 @@ class RuleDialog(ChangeDialog):
             seed=self.seed.value() if is_shown(self.seed) and self.seed.value() >= 0 else None,
             **names,
         )
-        return checked(replace(rule, **{name: details.get(name, value) for name, value in does.items()}))
+        return replace(rule, **{name: details.get(name, value) for name, value in does.items()})
 
     def read(self) -> Call:
-        return adding(self.rule())
+        return adding(self.rule(), self._replaces)
 
     def succeed(self, result: object) -> None:
         super().succeed(result)
-        if self.rule().hold:
+        if self.rule().hold and self._replaces is None:
             self._context.show_page(HELD)
 
 

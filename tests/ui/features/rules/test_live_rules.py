@@ -44,7 +44,7 @@ def window_lab() -> Iterator[Lab]:
 @pytest.fixture
 def name(window_lab: Lab, request: pytest.FixtureRequest) -> Iterator[str]:
     """Of the test's own topic, client and group."""
-    own = request.node.originalname.removeprefix("test_")
+    own = request.node.name.removeprefix("test_").replace("[", "-").removesuffix("]")
     window_lab.create_topic(own, partitions=1)
     yield own
     window_lab.clear_rules()
@@ -305,6 +305,29 @@ def test_a_rule_is_switched_copied_and_removed_on_its_page(live: LiveWindow, nam
     click(card.remove)
     live.wait(lambda: not view.cards)
     assert not live.lab.rules()
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        {"api": "Fetch", "client": "a", "node": 1, "partition": 0, "delay_ms": 0.5, "probability": 1e-5, "seed": 2**40, "after": 2},
+        {"error": "NOT_COORDINATOR", "group": "billing", "after_work": True},
+    ],
+)
+def test_an_edited_rule_keeps_its_place_and_its_other_fields(live: LiveWindow, name: str, arguments: dict[str, Any]) -> None:
+    first, second = live.lab.add_rule(**arguments), live.lab.add_rule("Produce", topic=name, close=True)
+    click_in_sidebar(live.window, Link.place(RULES))
+    view = live.context.content(RULES)
+    live.wait(lambda: second.id in view.cards)
+    click(view.cards[first.id].edit)
+    (dialog,) = (one for one in live.window.findChildren(RuleDialog) if one.isVisible())
+    assert dialog.rule() == first.state.rule
+    dialog.times.setValue(3)
+    click(dialog.submit_button)
+    live.wait(lambda: first.id not in view.cards)
+    changed, last = live.lab.rules()
+    assert (changed.rule, last.id) == (Rule(**arguments, times=3), second.id)
+    live.wait(lambda: view.cards[changed.id].y() < view.cards[second.id].y())
 
 
 def test_no_command_of_rules_has_the_general_dialog(live: LiveWindow) -> None:

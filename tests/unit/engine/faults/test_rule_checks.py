@@ -59,8 +59,9 @@ def test_a_rule_is_refused_with_the_way_out(arguments: dict[str, Any], message: 
 
 
 def test_a_rule_has_the_arguments_of_the_command() -> None:
-    _, *parameters = inspect.signature(RuleCommands.add_rule).parameters.values()
+    _, *parameters, last = inspect.signature(RuleCommands.add_rule).parameters.values()
     assert [(one.name, one.default) for one in parameters] == [(one.name, one.default) for one in fields(Rule)]
+    assert last.name == "replaces"
 
 
 def test_an_order_is_a_rule_in_words() -> None:

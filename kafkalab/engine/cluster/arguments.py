@@ -1,0 +1,20 @@
+"""Refuses an argument of the wrong type, before Python complains about it in its own words."""
+
+from __future__ import annotations
+
+from types import UnionType
+from typing import Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+
+SHOWN_MAX: Final = 80
+_EXPECTED: Final = translatable("{name} must be of the type {kind}, not {value}.")
+
+
+def check_types(refusal: type[HostError], kind: type | UnionType, **arguments: object) -> None:
+    """Raise ``refusal`` for the first argument that is not of this type. A flag is no number."""
+    for name, value in arguments.items():
+        if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):
+            names = (one.__name__.replace("NoneType", "None") for one in getattr(kind, "__args__", [kind]))
+            raise refusal(_EXPECTED.format(name=name, kind=" | ".join(names), value=repr(value)[:SHOWN_MAX]))
