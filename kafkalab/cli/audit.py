@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import os
 import shlex
 import threading
 from collections.abc import Callable, Sequence
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 EXIT_FAILED: Final = 1
 EXIT_NOT_AUDITED: Final = 3
 SECONDS_MAX: Final = 86_400
+HEAD_BYTES: Final = 200
 STANDARD_OUTPUT: Final = Path("-")
 
 
@@ -53,7 +55,7 @@ def audit(
     for option, seconds in (("--time-limit", time_limit), ("--watch", watch)):
         if not 0 < seconds <= SECONDS_MAX:
             fail("audit", f"{option} was {seconds:g}; it must be more than 0 and at most {SECONDS_MAX:,} seconds.", EXIT_USAGE)
-    if json is not None and json == junit:
+    if json is not None and junit is not None and os.path.realpath(json) == os.path.realpath(junit):
         fail("audit", "--json and --junit cannot write to the same place.", EXIT_USAGE)
     # A single combined controller would go down with its broker, and take the whole cluster along.
     options, templates = prepare("audit", given, command, env, controllers=3 if given["combined"] else 1)
@@ -68,6 +70,8 @@ def audit(
     except ValueError as e:
         fail("audit", str(e), EXIT_USAGE)
     files = {path: form for path, form in ((json, as_json), (junit, as_junit)) if path is not None}
+    for path in files.keys() - {STANDARD_OUTPUT}:
+        _check_replaceable(path)
     # A wrong path shows before minutes of work, and no report of an earlier audit outlives a kill of this one.
     for path in files.keys() - {STANDARD_OUTPUT}:
         _write(path, "")
@@ -123,6 +127,21 @@ def _run(setup: AuditSetup, faults: Sequence[Fault], report: Report, say: Callab
         report.error = "No fault was applied, so nothing is known about how the program recovers."
         return EXIT_NOT_AUDITED
     return EXIT_FAILED if report.count(AuditVerdict.FAILED) else 0
+
+
+def _check_replaceable(path: Path) -> None:
+    """An audit is repeated with the same options, so it replaces its own reports, and no other file."""
+    from kafkalab.testing.audit.reports import is_report
+
+    try:
+        if not path.is_file():
+            return
+        with path.open("rb") as file:
+            head = file.read(HEAD_BYTES)
+    except OSError as e:
+        fail("audit", f"{path} cannot be written: {e.strerror or e}.", EXIT_USAGE)
+    if head and not is_report(head):
+        fail("audit", f"{path} exists and is no report of an audit. Remove it, or give another name.", EXIT_USAGE)
 
 
 def _write(path: Path, text: str) -> None:

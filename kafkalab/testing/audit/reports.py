@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -87,6 +88,14 @@ def as_junit(report: Report) -> str:
         ElementTree.SubElement(test, "error", message=one_line(report.error))
     ElementTree.indent(root)
     return f'<?xml version="1.0" encoding="utf-8"?>\n{ElementTree.tostring(root, encoding="unicode")}\n'
+
+
+def is_report(head: bytes) -> bool:
+    """Whether a file that begins like this is a report of an audit, in either form."""
+    return (
+        re.match(rb'\{\s+"format": \d+,\s+"command": \[|<\?xml [^>]*>\s+<testsuites>\s+<testsuite name="kafkalab audit -- ', head)
+        is not None
+    )
 
 
 def _case_fields(case: Case) -> dict[str, Any]:

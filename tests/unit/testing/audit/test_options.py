@@ -1,14 +1,25 @@
-"""Mistakes on the command line of ``kafkalab audit``."""
+"""The options of ``kafkalab audit``, and mistakes in them."""
 
 from __future__ import annotations
 
+import json
+import logging
 import os
 import sys
+from dataclasses import replace
+from pathlib import Path
 
 import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
+from kafkalab.engine.cluster.processes import collector
+from kafkalab.engine.findings.diagnoses.reading import SameOffset
+from kafkalab.engine.findings.view import ClusterMirror
+from kafkalab.engine.telemetry.findings import Severity
+from kafkalab.testing.audit import auditor
+from kafkalab.testing.audit.progress import Work
+from kafkalab.testing.audit.verdicts import Run, Strike
 
 
 @pytest.mark.parametrize(
@@ -28,3 +39,33 @@ from kafkalab.cli import commands
 def test_mistakes_are_named_before_a_cluster_starts(options: list[str], message: str) -> None:
     done = CliRunner().invoke(commands, ["audit", *options, "--", sys.executable])
     assert done.exit_code == 2 and message in done.output
+
+
+@pytest.mark.parametrize("option", ["--json", "--junit"])
+@pytest.mark.parametrize("content", ['{"name": "package"}', '<?xml version="1.0"?>\n<testsuites>\n<testsuite name="pytest">'])
+def test_a_file_that_is_no_report_is_kept(tmp_path: Path, option: str, content: str) -> None:
+    (path := tmp_path / "precious").write_text(content)
+    done = CliRunner().invoke(commands, ["audit", option, str(path), "--", sys.executable])
+    assert done.exit_code == 2 and "is no report of an audit" in done.output and path.read_text() == content
+
+
+@pytest.mark.parametrize(("options", "severity", "status"), [([], "warning", 0), (["--strict"], "hint", 0), (["--strict"], "warning", 1)])
+def test_strict_fails_a_case_with_a_warning_and_an_earlier_report_is_replaced(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, options: list[str], severity: Severity, status: int
+) -> None:
+    diagnosis = SameOffset(ClusterMirror())
+    diagnosis.report("billing", "It reads one offset.", severity=severity)
+    (finding,) = diagnosis.findings.values()
+    calm = Run(status=0, duration_s=2, worked_s=1, apis=frozenset({"Produce"}), has_acknowledged_produce=True)
+    struck = replace(calm, strike=Strike(text="Struck.", work=Work.PRODUCE, watched_s=1, recovery_s=0.5), findings=(finding,))
+    monkeypatch.setattr(auditor, "run_once", lambda setup, plan, interrupted: calm if plan is None else struck)
+    # The command tunes its process, which here is that of the tests.
+    monkeypatch.setattr(collector, "collect_rarely", lambda: None)
+    caplog.set_level(logging.getLogger("kafkalab.engine.events").level, "kafkalab.engine.events")
+    report, junit = tmp_path / "audit.json", tmp_path / "audit.xml"
+    for _ in ("new files", "its own reports"):
+        files = ["--json", str(report), "--junit", str(junit)]
+        done = CliRunner().invoke(commands, ["audit", *options, *files, "--fault", "lost-answer", "--", sys.executable])
+        assert done.exit_code == status, done.output
+    assert [case["verdict"] for case in json.loads(report.read_text())["cases"]] == ["passed", "failed" if status else "recovered"]
+    assert ("With --strict, a warning fails the case." in junit.read_text()) == bool(status)
