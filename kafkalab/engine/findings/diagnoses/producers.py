@@ -18,7 +18,7 @@ from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.findings import Finding, RequestId
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, RulesKey
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import RuleChanged, RulesLevel
@@ -202,19 +202,22 @@ class DuplicatesByRetry(ClientDiagnosis):
 
 
 class AcksAllOnOneReplica(ClientDiagnosis):
-    """acks=all on a replicated topic with min.insync.replicas=1. Both are defaults, so it is said once, and while it matters."""
+    """acks=all on a replicated topic with min.insync.replicas=1. It stands until the topic's setting is changed."""
 
     kind = "acks-all-one-replica"
     title = translatable("acks=all with one replica")
     advice = translatable("Set {setting} of the topic to 2, with 3 replicas: then a write fails instead of depending on one broker.")
     setting = "min.insync.replicas"
     severity = "hint"
-    lasts_ms = 5_000
+    lasts_ms = 1
     apis = (ApiKey.PRODUCE,)
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._told: Recent[tuple[str, str], str] = Recent()  # the client id of the finding, by family and topic
+
+    def still_holds(self, finding: Finding) -> bool:
+        return (topic := self.cluster.topics.get(finding.topic)) is not None and topic.min_insync_replicas == 1
 
     def on_request(self, seen: Seen) -> None:
         for part in seen.partitions if seen.row.is_delivered else ():
@@ -223,7 +226,8 @@ class AcksAllOnOneReplica(ClientDiagnosis):
             if topic is None or topic.min_insync_replicas != 1 or not isinstance(state, PartitionLevel) or len(state.replicas) == 1:
                 continue
             key = (family_of(seen.client_id), part.topic)
-            if part.error_code or (key in self._told and len(state.isr) > 1) or seen.request.acks != -1:
+            told = self.findings.get((self._told[key], part.topic)) if key in self._told else None
+            if part.error_code or (told is not None and not told.is_over and len(state.isr) > 1) or seen.request.acks != -1:
                 continue
             if len(state.isr) == 1:
                 text = translatable(

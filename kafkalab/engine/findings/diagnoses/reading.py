@@ -12,7 +12,7 @@ from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
-from kafkalab.engine.telemetry.findings import Deed, RequestId
+from kafkalab.engine.telemetry.findings import Deed, Finding, RequestId
 from kafkalab.engine.telemetry.levels import ReplicaLevel
 
 READ_COMMITTED: Final = 1
@@ -123,6 +123,15 @@ class BeganAtEnd(ClientDiagnosis):
         super().__init__(cluster)
         self._starts: Recent[_Reader, _Start] = Recent()
         self._skipped: Recent[tuple[str, str, str], dict[int, int]] = Recent(100)  # by client id, group and topic, then by partition
+        self._began: Recent[_Reader, int] = Recent()  # the offset
+
+    def still_holds(self, finding: Finding) -> bool:
+        """While the consumer waits for its first record."""
+        client_id, topic = finding.client_id, finding.topic
+        partitions = self._skipped.get((client_id, finding.group, topic), ())
+        replicas = {partition: self.cluster.leader_replica(topic, partition) for partition in partitions}
+        waits = (one is not None and one.high_watermark == self._began.get((client_id, topic, at)) for at, one in replicas.items())
+        return bool(replicas) and all(waits) and client_id in self.cluster.client_ids()
 
     def on_request(self, seen: Seen) -> None:
         api = seen.row.api_key
@@ -148,6 +157,7 @@ class BeganAtEnd(ClientDiagnosis):
         replica = self.cluster.leader_replica(topic, partition)
         if replica is None or start.end_offset <= replica.log_start_offset:
             return
+        self._began[reader] = start.end_offset
         skipped = self._skipped.setdefault((client_id, start.group, topic), {})
         skipped[partition] = start.end_offset - replica.log_start_offset
         text = translatable(

@@ -20,7 +20,7 @@ from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.partitioner import partition_of
 from kafkalab.engine.telemetry.events import Event, PartitionsAdded, TopicDeleted
-from kafkalab.engine.telemetry.findings import RequestId
+from kafkalab.engine.telemetry.findings import Finding, RequestId
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 
 KEY_BYTES_TOLD_MAX: Final = 40
@@ -271,6 +271,10 @@ class TopicByTypo(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._asked: Recent[str, _AskedTopic] = Recent(100)
+        self._near: Recent[str, str] = Recent(100)  # the older topic, by the created one
+
+    def still_holds(self, finding: Finding) -> bool:
+        return finding.topic in self.cluster.topics and self._near.get(finding.topic) in self.cluster.topics
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.api_key == ApiKey.CREATE_TOPICS:
@@ -295,6 +299,7 @@ class TopicByTypo(ClientDiagnosis):
                 "{client} asked for topic {topic}, which did not exist and was created. There already was {near}: one of the names is "
                 "probably a typing error."
             ).format(client=asked.client_id, topic=topic, near=near)
+            self._near[topic] = near
             is_used = any(
                 isinstance(level, ConnectionLevel) and (near in level.writes or any(name == near for name, _ in level.reads))
                 for level in self.cluster.levels.values()
