@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import replace
 
 import confluent_kafka as confluent
 import kafka
@@ -15,7 +16,6 @@ from kafkalab.engine.protocol.apis import ApiKey, served
 from kafkalab.engine.protocol.releases import release_named
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.clients.raw_client import RawClient, exchange
-from tests.support.waiting import wait_for
 
 
 @pytest.fixture(scope="module")
@@ -55,21 +55,23 @@ def test_transactions_groups_and_replication_work(lab: Lab, topic: str) -> None:
     producer.close()
     settings = {"group_id": topic, "auto_offset_reset": "earliest", "isolation_level": "read_committed"}
     with closing(kafka.KafkaConsumer(topic, bootstrap_servers=lab.bootstrap_servers, **settings)) as consumer:
-        ((record,),) = wait_for(lambda: consumer.poll(100) or None, "the record").values()
+        ((record,),) = consumer.poll(60_000).values()
     assert record.value == b"order"
     lab.delete_group(topic)
 
 
-@pytest.mark.parametrize(("text", "name"), [("2.8", "2.8"), ("3.6.2", "3.6"), ("3.x", "3.9"), ("3", "3.9"), ("4.x", "4.4")])
+@pytest.mark.parametrize(("text", "name"), [("2.8", "2.8"), ("3.6.2", "3.6"), ("3.x", "3.9"), ("3", "3.9"), ("4.x", "4.3")])
 def test_a_release_is_named_in_several_ways(text: str, name: str) -> None:
     assert release_named(text).name == name
 
 
-def test_the_newest_release_has_all_that_is_served() -> None:
-    assert list(release_named("4.x").specs.values()) == served(on_controller=False)
+def test_the_newest_release_has_all_that_is_served_but_three_versions_of_the_next() -> None:
+    later = (ApiKey.API_VERSIONS, ApiKey.TXN_OFFSET_COMMIT, ApiKey.DELETE_GROUPS)
+    expected = [replace(spec, max_version=spec.max_version - (spec.key in later)) for spec in served(on_controller=False)]
+    assert list(release_named("4.x").specs.values()) == expected
 
 
-@pytest.mark.parametrize(("text", "nearest"), [("2.4", "2.8"), ("3.10", "3.9"), ("5.x", "4.4"), ("latest", "4.4")])
+@pytest.mark.parametrize(("text", "nearest"), [("2.4", "2.8"), ("3.10", "3.9"), ("4.4", "4.3"), ("5.x", "4.3"), ("latest", "4.3")])
 def test_an_unknown_release_is_refused_with_the_nearest(text: str, nearest: str) -> None:
     with pytest.raises(HostError, match=f"The nearest is {nearest};"):
         Lab(kafka_version=text)
