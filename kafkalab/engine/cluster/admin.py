@@ -15,7 +15,7 @@ from typing import Final
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, ClientError, TimedOut, VoterError
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
-from kafkalab.engine.cluster.errors import HostError, RequestRefused
+from kafkalab.engine.cluster.errors import HostError, RequestRefused, TaskFailed
 from kafkalab.engine.cluster.moves import ReplicaMoves
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.common.texts import joined, translatable
@@ -66,11 +66,14 @@ class AdminClient:
                 raise
             except ClientError as e:
                 if not isinstance(e, TimedOut) or e.__cause__ is None:
-                    raise HostError(joined((what, e), ": ")) from e
+                    raise TaskFailed(joined((what, e), ": "), str(e)) from e
                 trouble = str(e.__cause__) if self._addresses() else translatable("no broker is running")
                 sentence = trouble if trouble.endswith(".") else joined((trouble, "."), "")
                 text = translatable("{what} did not succeed within {seconds:g} s: {reason}")
-                raise HostError(text.format(what=what, seconds=timeout_s, reason=sentence)) from e
+                answer = translatable("The request did not succeed within {seconds} s: {reason}").format(
+                    seconds=f"{timeout_s:g}", reason=sentence
+                )
+                raise TaskFailed(text.format(what=what, seconds=timeout_s, reason=sentence), answer) from e
 
     def wait_until_applied(self, what: str, is_applied: Callable[[KafkaClient], bool], timeout_s: float) -> None:
         """Wait until every broker that responds has applied a change of the metadata. ``is_applied`` gets a client of one broker.

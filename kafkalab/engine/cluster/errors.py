@@ -66,6 +66,17 @@ class ClusterStartError(HostError):
         self.failures = dict(failures)
 
 
+class TaskFailed(HostError):
+    """A task has timed out, or its client has failed.
+
+    :param answer: the message without what was tried.
+    """
+
+    def __init__(self, message: str, answer: str) -> None:
+        super().__init__(message)
+        self.answer = answer
+
+
 class RequestRefused(HostError):
     """The cluster responded with an error."""
 

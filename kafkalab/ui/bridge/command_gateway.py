@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Final, Protocol, cast
 from PySide6.QtCore import QObject, Qt, Signal
 
 from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
-from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused
+from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, HostError, PortInUse, RequestRefused, TaskFailed
 from kafkalab.engine.cluster.plan.own_addresses import network_address
 from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.ui.bridge.calls import Call, Several, link_of
@@ -341,6 +341,8 @@ def describe_failure(tried: str, error: Exception, *, has_steps: bool = False) -
             name, code = error.error.name, error.error.value
             answer = answer if has_steps else error.answer
             advice = tr(_ADVICE.get(name, ""))
+        case TaskFailed():
+            answer = answer if has_steps else error.answer
         case PortInUse():
             advice = (
                 ""

@@ -28,6 +28,7 @@ class TablePanel(QWidget, Generic[Row]):
     :param settings_key: the name under which columns and sort order are kept.
     :param kind: the kind of the rows' links, if the table shares the window's selection and context menus.
     :param growing: the column that gets the room which all columns leave; -1 for none.
+    :param hidden: the columns that are shown only when the user chooses them in the header's menu.
     :param sort: the column to sort by at first; -1 keeps the order of the rows.
     :param empty: shown instead of a table without rows.
     """
@@ -47,6 +48,7 @@ class TablePanel(QWidget, Generic[Row]):
         kind: LinkKind | None = None,
         widths: Sequence[int] = (),
         growing: int = -1,
+        hidden: Sequence[int] = (),
         sort: int = -1,
         descending: bool = False,
         empty: QWidget | None = None,
@@ -60,6 +62,8 @@ class TablePanel(QWidget, Generic[Row]):
         self.table.setSortingEnabled(True)
         if growing >= 0:
             self.table.let_grow(growing)
+        for place in hidden:
+            self.table.setColumnHidden(place, True)
         self.table.keep_columns(context.settings, settings_key)
         self.table.selectionModel().currentRowChanged.connect(self._current_changed)
         self.table.activated.connect(self._activated)
