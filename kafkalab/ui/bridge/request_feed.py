@@ -19,7 +19,7 @@ from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.model.request_listing import RequestListing
 
-__all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot"]
+__all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows"]
 
 PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
@@ -37,6 +37,13 @@ class _Capture(Protocol):
     def clear_requests(self) -> None: ...
 
     def read_requests(self, cursor: Cursor) -> RingUpdate: ...
+
+
+def read_rows(gateway: CommandGateway) -> list[Row]:
+    """All captured rows, for one search outside the Qt thread."""
+    history = RequestHistory()
+    history.update(cast("_Capture", gateway.host).read_requests(history.cursor))
+    return history.all_rows()
 
 
 class Snapshot(NamedTuple):

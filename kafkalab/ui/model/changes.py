@@ -30,6 +30,7 @@ class Part(StrEnum):
     FAULTS = "faults"  # injected faults of links and clocks
     RULES = "rules"  # rules, their counts, or the requests that they hold
     FINDINGS = "findings"
+    LEDGER = "ledger"  # its counts or entries
     DROPPED = "dropped"  # the count of dropped events
 
 

@@ -15,6 +15,7 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
+from kafkalab.engine.why.history import EventHistory
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
@@ -25,6 +26,7 @@ from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
 from kafkalab.ui.model.feed import LevelsByKind, by_kind, merge
 from kafkalab.ui.model.groups import Groups
 from kafkalab.ui.model.health import Health, blame_machine, judge
+from kafkalab.ui.model.ledger import LedgerBook
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.nodes import Nodes
 from kafkalab.ui.model.notice import Notice, compose_notice, starvation_notice
@@ -62,6 +64,8 @@ class ClusterModel:
         self.quorum: Final = Quorum()
         self.failover: Final = FailoverHistory()
         self.faults: Final = Faults()
+        self.events: Final = EventHistory()
+        self.ledger: Final = LedgerBook()
         self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # those of a node stay when it has ended
         self.rules: tuple[RuleState, ...] = ()  # in the order in which they are tried
         self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
@@ -317,6 +321,7 @@ class ClusterModel:
         return change
 
     def _apply_event(self, event: ev.Event, change: ChangeSet) -> None:
+        self.events.add(event)
         handle = self._event_handlers.get(type(event))
         if handle is not None:
             handle(event, change)
@@ -341,6 +346,7 @@ class ClusterModel:
         self._clients.apply_levels(kinds, now_ms, change)
         self.refusals.update((key, level) for key, level in kinds.get("refusals", ()) if level is not None)
         self._apply_rules(kinds, change)
+        self.ledger.apply_levels(kinds, change)
         for _, found in kinds.get("findings", ()):
             self.findings = () if found is None else found.findings
             change.parts.add(Part.FINDINGS)

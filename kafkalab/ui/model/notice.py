@@ -25,12 +25,14 @@ NAMED_MAX: Final = 3
 
 @dataclass(frozen=True, slots=True)
 class NoticeAction:
-    """A button in a notice: ``action`` is "restart", "resume", "heal", "show" (go to the link), "why" (its timeline row),
+    """A button in a notice: ``action`` is "restart", "resume", "heal", "show" (go to the link), "why" (its causes),
     "clients" (the table of all), or a finding's "proof" and "deed"."""
 
     label: str
     action: str
     link: Link
+    subject: object = None
+    """What the handler gets instead of the link, such as a question of ``model/why.py``."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from PySide6.QtCore import QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QAction
@@ -22,6 +22,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.why import Question
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
 from kafkalab.ui.shell.page_head import Diagnosis, gravest
@@ -88,7 +89,7 @@ class WindowContext(QObject):
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services: dict[str, object] = {}
         """What features offer to each other, by name."""
-        self.notice_handlers: dict[str, Callable[[Link], object]] = {"why": self.explanation_requested.emit}
+        self.notice_handlers: dict[str, Callable[[Any], object]] = {}
         """What the buttons of notices and diagnoses do, by ``NoticeAction.action``."""
         self.submenus: defaultdict[str, list[Callable[[QMenu, Link], object]]] = defaultdict(list)
         """Functions that add entries for a particular thing to a section of its context menu."""
@@ -252,7 +253,11 @@ class WindowContext(QObject):
 
     def take_notice_action(self, action: NoticeAction) -> None:
         """Carry out what a notice, a diagnosis or a picture offers."""
-        self.notice_handlers.get(action.action, self.show_link)(action.link)
+        self.notice_handlers.get(action.action, self.show_link)(action.link if action.subject is None else action.subject)
+
+    def ask_why(self, question: Question) -> None:
+        """Show the chain of recorded facts that answers a question."""
+        self.notice_handlers["why"](question)
 
     def show_context_menu(self, link: Link, position: QPoint) -> None:
         """Select a thing, and open the menu of its actions at a position on the screen."""

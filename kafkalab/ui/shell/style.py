@@ -82,6 +82,10 @@ QPushButton[role="segment"]:checked {{ background: {t.selection}; color: {t.text
 QPushButton[role="segment"]:focus {{ border: 1px solid {t.accent}; padding: 0 10px; }}
 QPushButton[role="hint"]::menu-indicator {{ width: 0; }}
 QPushButton[role="hint"]:focus, QPushButton[role="segment"]:focus {{ text-decoration: underline; }}
+QPushButton[role="tile"] {{ background: {t.panel}; border-radius: {tokens.RADIUS_CARD}px; padding: 0; min-height: 48px; }}
+QPushButton[role="tile"]:focus {{ border: 1px solid {t.accent}; padding: 0; }}
+QPushButton[role="tile"]:checked {{ background: {t.selection}; border-color: {t.accent}; }}
+QLabel[figure="true"] {{ font-size: {tokens.FONT_TITLE_PX}px; font-weight: 600; }}
 QPushButton[role="danger"]:enabled {{ color: {t.error}; border-color: {t.error}; }}
 QAbstractItemView::item, QAbstractItemView::item:hover, QAbstractItemView::item:selected {{ background: transparent; min-height: 0; }}
 QComboBox QAbstractItemView::item:selected {{ background: {t.selection}; }}

@@ -19,6 +19,7 @@ from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.features.clients.connect_dialog import ConnectDialog
 from kafkalab.ui.features.topics.topic_dialogs import CreateTopicDialog
 from kafkalab.ui.features.traffic.controls import TrafficControls
+from kafkalab.ui.features.why.panel import WhyPanel
 from kafkalab.ui.itemmodels.export import write_table
 from kafkalab.ui.itemmodels.palette import ReasonRole
 from kafkalab.ui.main_window import MainWindow
@@ -282,6 +283,9 @@ def test_the_notice_restarts_the_broker_and_tells_why(
     _asked(qtbot, gateway, lambda: map_of(window).action_requested.emit(actions["restart"]))
     assert host.asked == [("restart", 2)]
     map_of(window).action_requested.emit(NoticeAction("Why?", "why", Link.node(2)))
+    panel = window.findChild(WhyPanel)
+    assert [step.headline for step in panel.shown.steps] == ["broker 2 killed", "broker 2 fenced"]
+    panel.timeline.click()
     row = window.timeline.model.row_at(window.timeline.table.currentIndex().row())
     assert row is not None and row.link == Link.node(2)
 

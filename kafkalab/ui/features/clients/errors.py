@@ -12,11 +12,12 @@ from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.client_entries import ErrorRow, by_urgency
 from kafkalab.ui.model.error_rules import advice_of, error_words, reason_of
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.model.why import ErrorOf
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label
-from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, LinkLabel, label
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 COLUMNS: Final[tuple[Column[ErrorRow], ...]] = (
     Column(translatable("Time"), lambda row: format_clock_second(row.given.last_ms), mono=True),
@@ -51,7 +52,10 @@ class ErrorsPage(RosterPage):
         self.origin = ElidedLabel("", "muted")
         self._explanation = QWidget()
         self._explanation.setProperty("role", "status")
-        lines = vbox(on=self._explanation, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=3)
+        self.why = LinkLabel(tr("Why?"))
+        self.why.clicked.connect(self._ask_why)
+        lines = vbox(spacing=3)
+        hbox((lines, 1), self.why, on=self._explanation, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=12)
         for line in (self.reason, self.advice, self.origin):
             # A long name without spaces must not widen the window.
             line.setMinimumWidth(1)
@@ -70,8 +74,16 @@ class ErrorsPage(RosterPage):
         )
         self._explain()
 
+    @property
+    def _explained(self) -> ErrorRow | None:
+        return self.panel.current or self.panel.row_at(self.panel.model.index(0, 0))
+
+    def _ask_why(self) -> None:
+        if (row := self._explained) is not None:
+            self._context.ask_why(ErrorOf.given(row.entry.key.client_id, row.given))
+
     def _explain(self) -> None:
-        row = self.panel.current or self.panel.row_at(self.panel.model.index(0, 0))
+        row = self._explained
         self._explanation.setVisible(row is not None)
         if row is None:
             return

@@ -79,7 +79,7 @@ def install(context: WindowContext) -> None:
         Page(
             CLIENT,
             tr("Client"),
-            lambda: client_heading(context.cluster, roster.chosen),
+            lambda: client_heading(context, roster.chosen),
             order=35,
             kind=LinkKind.CLIENT,
             place=CLIENTS,

@@ -10,7 +10,12 @@ from kafkalab.ui.model.client_entries import ClientEntry, newest_error
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.error_rules import advice_of, error_words
 from kafkalab.ui.model.findings import of_client
+from kafkalab.ui.model.ledger import Scope
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.why import ErrorOf
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.ledger_focus import diagnose_records
 from kafkalab.ui.shell.page_head import Diagnosis, Heading, gravest
 from kafkalab.ui.theme.formats import format_ago, join_names
 
@@ -30,22 +35,34 @@ def activity_words(entry: ClientEntry) -> str:
     return " · ".join(parts)
 
 
-def client_heading(cluster: ClusterModel, entry: ClientEntry | None) -> Heading:
-    """The program's state and what it does. One that has left keeps its last error."""
+def client_heading(context: WindowContext, entry: ClientEntry | None) -> Heading:
+    """The program's state and what it does. One that has left keeps its last error, and what became of its records."""
     if entry is None:
         return Heading(tr("Client"))
+    cluster = context.cluster
+    records = diagnose_records(context, Scope(client_ids=frozenset({entry.key.client_id})))
     state = tr("connected") if entry.connections else tr("left {ago}").format(ago=format_ago(cluster.now_ms - entry.gone_ms))
     finding = Diagnosis.of_finding(of_client(cluster, [entry.key.client_id], entry.group_id))
-    found = gravest(finding, _of_error(entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms))
+    found = gravest(
+        finding, _of_error(entry.key.client_id, entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms), records
+    )
     return Heading(entry.title, (state, activity_words(entry), entry.software), found)
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     """A client's finding, or else the error that a broker has given to it in the last minute."""
     client = cluster.clients[link.name]
-    given = newest_error(cluster.connections[key].level for key in client.connections if key in cluster.connections)
-    return gravest(Diagnosis.of_finding(of_client(cluster, client.client_ids, client.group_id)), _of_error(given, cluster.now_ms))
+    levels = [cluster.connections[key].level for key in client.connections if key in cluster.connections]
+    given = newest_error(levels)
+    client_id = next((level.client_id for level in levels if given in level.errors), "")
+    return gravest(
+        Diagnosis.of_finding(of_client(cluster, client.client_ids, client.group_id)), _of_error(client_id, given, cluster.now_ms)
+    )
 
 
-def _of_error(given: GivenError | None, now_ms: float) -> Diagnosis | None:
-    return None if given is None or now_ms - given.last_ms >= ERROR_IS_NEW_MS else Diagnosis(error_words(given), advice_of(given))
+def _of_error(client_id: str, given: GivenError | None, now_ms: float) -> Diagnosis | None:
+    if given is None or now_ms - given.last_ms >= ERROR_IS_NEW_MS:
+        return None
+    return Diagnosis(
+        error_words(given), advice_of(given), (NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(client_id, given)),)
+    )

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Callable
+from typing import Final, cast
 
 from PySide6.QtWidgets import QWidget
 
@@ -84,8 +85,10 @@ class SummaryPage(RosterPage):
             table.horizontalHeader().setStretchLastSection(True)
             row.addWidget(context.adopt(table), stretch)
         self._empty = EmptyState(tr("Select a program to see what it writes and reads, and which versions of the protocol it uses."))
-        self._column.addWidget(self._tables)
-        self._column.addWidget(self._empty)
+        if (counts := context.services.get("summary.above")) is not None:
+            self._column.addWidget(cast("Callable[[], QWidget]", counts)())
+        self._column.addWidget(self._tables, 1)
+        self._column.addWidget(self._empty, 1)
 
     def refresh(self) -> None:
         super().refresh()

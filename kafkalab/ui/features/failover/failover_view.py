@@ -27,6 +27,7 @@ from kafkalab.ui.model.failover_rows import Rest, Section, affected_first, secti
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.model.why import Moment
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_clock, format_clock_second, format_count, format_ms, format_seconds, format_span
@@ -51,6 +52,7 @@ TROUBLE_AT: Final = 0.25
 TICKS_S: Final = (0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300)
 TICK_WIDTH_MIN: Final = 96.0
 LABEL_WIDTH_MIN: Final = 40.0
+BAND_LABEL_WIDTH: Final = 160.0
 
 
 class FailoverView(TimeView):
@@ -70,6 +72,7 @@ class FailoverView(TimeView):
         self._reveals: TopicPartition | None = None  # to be scrolled into view by the next picture
         self._dense = False
         self._pitch = ROOMY[1]
+        self._elected: list[tuple[QRectF, Moment, str]] = []  # bands in view that began with an election, and their ink
         self._labels: tuple[object, QPixmap] | None = None
 
     # --- for the window ------------------------------------------------------------------------
@@ -170,6 +173,7 @@ class FailoverView(TimeView):
         theme = self.theme
         painter.fillRect(self.rect(), colour(theme.bg))
         self.regions.clear()
+        self._elected.clear()
         self._collect_rows()
         self._draw_head(painter)
         if not self._partitions and not self.model.failover.quorum:
@@ -316,6 +320,19 @@ class FailoverView(TimeView):
             y += pitch
         painter.drawPixmap(QPointF(0, 0), self._labels_picture(tuple(labels), height, ratio))
         sheet.paint(painter)
+        self._draw_whys(painter)
+
+    def _draw_whys(self, painter: QPainter) -> None:
+        """A link at the end of each band that began with an election, if there is room beside its label."""
+        words, font = tr("Why?"), ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
+        width = text_width(words, font) + 12
+        for band_rect, question, ink in self._elected:
+            if band_rect.width() >= width + BAND_LABEL_WIDTH:
+                rect = QRectF(band_rect.right() - width, band_rect.top(), width, band_rect.height())
+                draw_text(painter, rect, words, font, ink, CENTRE, elide=False)
+                self.regions.add(
+                    HitRegion(rect, question.link, Shape.TEXT, words, action=NoticeAction(words, "why", question.link, question))
+                )
 
     def _light_row(self, painter: QPainter, y: float, height: float) -> None:
         edge = 8.0 if not self._dense else 2.0
@@ -353,6 +370,8 @@ class FailoverView(TimeView):
             else:
                 texts = (tr("controller {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
+                if band is not self.model.failover.quorum[0]:
+                    self._elected.append((rect, Moment(Link.quorum(), band.start_ms), self.theme.text))
             self._note_band(rect, band, None)
 
     def _lay_partition(self, sheet: LeadershipBands, tp: TopicPartition, y: float) -> None:
@@ -368,6 +387,13 @@ class FailoverView(TimeView):
                 continue
             for part in sections(band.start_ms, band.until(now), waits, now):
                 rect = self._lay_section(sheet, band.leader, part, y)
+                if (
+                    rect is not None
+                    and part.wait is None
+                    and part.start_ms == band.start_ms
+                    and band is not self.model.failover.bands[tp][0]
+                ):
+                    self._elected.append((rect, Moment(Link.of_partition(*tp), band.start_ms), DARK_INK))
                 if rect is not None and part.wait is not None:
                     tip = partial(wait_tip, part.wait, str(tp), now)
                     self.regions.add(HitRegion(rect, Link.of_partition(*tp), Shape.TEXT, tr("{tp}: acks=all waits").format(tp=tp), tip))

@@ -15,11 +15,12 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.model.rebalances import Rebalance
+from kafkalab.ui.model.why import Moment
 from kafkalab.ui.shell.changes.parts import padded_row, stage_column
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_ago, format_clock
-from kafkalab.ui.widgets.basic import ElidedLabel
+from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel
 from kafkalab.ui.widgets.boxes import scroll_area
 
 
@@ -38,11 +39,13 @@ class RebalancesTab(StageView):
         self.earlier, self.later = QPushButton(tr("Earlier")), QPushButton(tr("Later"))
         self.earlier.clicked.connect(lambda: self._go(-1))
         self.later.clicked.connect(lambda: self._go(1))
+        self.why = LinkLabel(tr("Why?"))
+        self.why.clicked.connect(lambda: self._ask_why(context))
         self.plot = LanesPlot(context)
         scroll = scroll_area(self.plot, tr("Rebalances"))
         column = stage_column(self)
         column.addLayout(padded_row(self.title, self.earlier, self.later, grows=self.title))
-        column.addLayout(padded_row(self.cause))
+        column.addLayout(padded_row(self.cause, self.why, grows=self.cause))
         column.addWidget(scroll, 1)
         context.selection.changed.connect(self._refresh_when_seen)
 
@@ -52,6 +55,7 @@ class RebalancesTab(StageView):
         group, (history, place) = self._chosen(), self._history()
         self.earlier.setEnabled(place > 0)
         self.later.setEnabled(place < len(history) - 1)
+        self.why.setVisible(bool(history))
         if group is None or not history:
             self.spans, self._drawn = [], None
             self.plot.show_spans([], 0)
@@ -91,6 +95,11 @@ class RebalancesTab(StageView):
         log = None if group is None else self._cluster.group_tracker.rebalance_logs.get(group.group_id)
         history = [] if log is None else list(log.rebalances)
         return history, history.index(self._pinned) if self._pinned in history else len(history) - 1
+
+    def _ask_why(self, context: WindowContext) -> None:
+        group, (history, place) = self._chosen(), self._history()
+        if group is not None and history:
+            context.ask_why(Moment(group.link, history[place].began_ms))
 
     def _go(self, steps: int) -> None:
         history, place = self._history()

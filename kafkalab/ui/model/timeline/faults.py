@@ -10,6 +10,7 @@ from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rules import HeldEnded, RuleChanged, RuleHit
+from kafkalab.engine.telemetry.wording.faults import cut_off
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.failover import FailoverHistory, Mark
 from kafkalab.ui.model.faults import CLIENTS, NameOf, pair_of, party_list, party_name
@@ -62,12 +63,7 @@ class FaultNarrator:
             return
         command.pairs.append((event.source, event.target))
         others = party_list([target for _, target in command.pairs], self._name_of)
-        headline = (
-            tr("{source} is cut off from {others}").format(source=source, others=others)
-            if event.both_ways
-            else tr("{others} receive nothing from {source}").format(others=others, source=source)
-        )
-        self._timeline.rewrite(command.row, headline, command.row.detail)
+        self._timeline.rewrite(command.row, cut_off(event, others, self._timeline.voice), command.row.detail)
         command.row.link = Link.node(event.source)
         self._failover.relabel(
             command.mark,

@@ -45,6 +45,7 @@ class TimelineRow:
     kind: str  # the event's class name, for filters
     node_id: int
     count: int = 1  # how many events it stands for
+    event: ev.Event | None = None  # the first of them
 
 
 @dataclass(slots=True)
@@ -86,6 +87,7 @@ class TimelineRows:
             link=link,
             kind=type(event).__name__,
             node_id=event.node_id,
+            event=event,
         )
         self._insert(row)
         if len(self.rows) > ROWS_MAX:

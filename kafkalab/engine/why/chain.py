@@ -1,0 +1,44 @@
+"""A chain and its steps."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+from kafkalab.engine.telemetry.events import Event
+
+
+class Thing(NamedTuple):
+    """What a step is about. Fields that do not apply keep their defaults."""
+
+    node_id: int = -1
+    topic: str = ""
+    partition: int = -1
+    group_id: str = ""
+    client_id: str = ""
+    offsets: range | None = None
+
+
+_NOTHING: Final = Thing()
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One recorded fact, or the remark that a fact is missing."""
+
+    at_ms: float
+    headline: str
+    details: tuple[str, ...] = ()
+    thing: Thing = _NOTHING
+    event: Event | None = None
+    is_missing: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Chain:
+    """The steps that led to something, the earliest first. ``str(chain)`` has them in one line."""
+
+    steps: tuple[Step, ...]
+
+    def __str__(self) -> str:
+        return " → ".join(f"({step.headline})" if step.is_missing else step.headline for step in self.steps)

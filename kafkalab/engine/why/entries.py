@@ -1,0 +1,234 @@
+"""What led to an entry of the ledger. ``LedgerEntry`` says what its two steps mean for each kind."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Final
+
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
+from kafkalab.engine.telemetry.rules import Effect, RuleHit
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.why.chain import Step, Thing
+from kafkalab.engine.why.errors import trace_removal
+from kafkalab.engine.why.faults import CLIENTS, absences, link_faults
+from kafkalab.engine.why.tracer import ONE_COMMIT_MS, Tracer
+
+_WITHOUT_ANSWER: Final = frozenset({Effect.DROP_REQUEST, Effect.DROP_RESPONSE, Effect.CLOSE, Effect.DELAY, Effect.HOLD})
+
+
+def trace_entry(tracer: Tracer, entry: LedgerEntry) -> None:
+    """Add an entry's own facts, and their causes."""
+    facts = _Facts(tracer, entry)
+    {
+        "lost": facts.lost,
+        "duplicated": facts.duplicated,
+        "reordered": facts.reordered,
+        "in_doubt": facts.in_doubt,
+        "fetched_again": facts.fetched_again,
+        "skipped": facts.skipped,
+    }[entry.kind]()
+
+
+def offsets_words(entry: LedgerEntry, say: Voice) -> str:
+    """``8–12``, with the last offset included."""
+    return "–".join(map(say.number, dict.fromkeys((entry.start_offset, entry.end_offset - 1))))
+
+
+class _Facts:
+    """The steps of one entry, with a method for each kind."""
+
+    def __init__(self, tracer: Tracer, entry: LedgerEntry) -> None:
+        self._tracer, self._history, self._say, self._entry = tracer, tracer.history, tracer.say, entry
+        self._client = entry.client_id or tracer.say.tr("a client")
+        self._node = tracer.say.node(entry.step.node_id)
+        self._last_ms = max(entry.last_ms, entry.step.at_ms)
+
+    def _own(self, headline: str, *details: str) -> None:
+        """Add the step that has the entry's offsets."""
+        entry = self._entry
+        place = f"{entry.topic}-{entry.partition} @ {offsets_words(entry, self._say)}"
+        self._add(entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset))
+
+    def _other(self, headline: str, *details: str) -> None:
+        entry = self._entry
+        if entry.other.at_ms >= 0:
+            place = f"{entry.topic}-{entry.partition} @ {self._say.number(entry.other.offset)}"
+            self._add(entry.other, headline, place, *details, offsets=range(entry.other.offset, entry.other.offset + 1))
+
+    def _add(self, step: LedgerStep, headline: str, *details: str, offsets: range) -> None:
+        thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
+        self._tracer.add(Step(step.at_ms, headline, tuple(filter(None, details)), thing))
+
+    # --- producers ---------------------------------------------------------------------------------
+
+    def lost(self) -> None:
+        tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
+        old, new = entry.step, entry.other
+        if new.node_id != old.node_id:
+            tracer.trace(*link_faults(history, old.node_id, [new.node_id], old.at_ms, self._last_ms))
+            tracer.trace(*absences(history, new.node_id, old.at_ms, self._last_ms))
+        headline = say.trn(
+            "{node} acknowledged {n} record of {client} with acks={acks}",
+            "{node} acknowledged {n} records of {client} with acks={acks}",
+            entry.records,
+            node=self._node,
+            client=self._client,
+            acks="all" if entry.acks < 0 else entry.acks,
+        )
+        self._own(headline, say.tr("epoch {epoch}").format(epoch=old.leader_epoch))
+        if entry.cause == "not_on_disk":
+            self._restart()
+        elections = [
+            one
+            for one in tracer.changes(entry.topic, entry.partition, new.at_ms + ONE_COMMIT_MS)
+            if old.leader_epoch < one.new_leader_epoch <= new.leader_epoch and one.old_leader != one.new_leader
+        ]
+        if not tracer.trace(*reversed(elections)) and new.node_id != old.node_id:
+            tracer.missing(new.at_ms, say.tr("The election of {node} was not recorded.").format(node=say.node(new.node_id)))
+        # The broker may apply the election before the controller has stamped its event.
+        began = new._replace(at_ms=max([new.at_ms, *(one.at_ms for one in elections)]))
+        text = say.tr("{node} began to lead without the records from offset {offset} on")
+        self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
+        if new.node_id != old.node_id:
+            self._truncation(max(began.at_ms, self._last_ms))
+
+    def _restart(self) -> None:
+        entry, history = self._entry, self._history
+        node_id, span = entry.step.node_id, (entry.step.at_ms, entry.other.at_ms)
+        if not self._tracer.trace(*history.find(ev.NodeStarted, *span, lambda one: one.node_id == node_id)[:1]):
+            self._tracer.missing(span[1], self._say.tr("No restart of {node} was recorded.").format(node=self._node))
+        self._tracer.tell(*history.find(ev.LogRecovered, *span, self._is_of_replica)[:1])
+
+    def _is_of_replica(self, event: ev.LogRecovered | ev.LogTruncated) -> bool:
+        entry = self._entry
+        return (event.node_id, event.topic, event.partition) == (entry.step.node_id, entry.topic, entry.partition)
+
+    def _truncation(self, known_ms: float) -> None:
+        entry, history = self._entry, self._history
+        cuts = history.find(ev.LogTruncated, self._last_ms, inf, lambda one: self._is_of_replica(one) and one.to_offset < entry.end_offset)
+        if not cuts:
+            text = self._say.tr("No truncation of these records by {node} has been recorded so far.")
+            self._tracer.missing(known_ms, text.format(node=self._node))
+            return
+        span, pair = (self._last_ms, cuts[0].at_ms), {entry.step.node_id, entry.other.node_id}
+        self._tracer.tell(
+            *history.find(ev.LinkHealed, *span, lambda one: {one.source, one.target} == pair)[-1:],
+            *history.find(ev.NodeStarted, *span, lambda one: one.node_id == entry.step.node_id)[-1:],
+            *history.find(ev.NodeResumed, *span, lambda one: one.node_id == entry.step.node_id)[-1:],
+            cuts[0],
+        )
+
+    def duplicated(self) -> None:
+        say, entry = self._say, self._entry
+        self._other(say.tr("{node} appended the first copy").format(node=say.node(entry.other.node_id)))
+        self._failure(entry.other)
+        self._retry()
+
+    def reordered(self) -> None:
+        say, entry = self._say, self._entry
+        self._failure(entry.other._replace(at_ms=entry.failed_ms))
+        self._other(say.tr("{node} appended a batch that was sent later").format(node=say.node(entry.other.node_id)))
+        self._retry()
+
+    def in_doubt(self) -> None:
+        say, entry = self._say, self._entry
+        headline = say.trn(
+            "{node} appended {n} record of {client}",
+            "{node} appended {n} records of {client}",
+            entry.records,
+            node=self._node,
+            client=self._client,
+        )
+        self._own(headline, say.tr("with acks=0 the producer asks for no answer") if entry.cause == "acks_0" else "")
+        if entry.cause != "acks_0":
+            self._failure(entry.step)
+
+    def _retry(self) -> None:
+        say, entry = self._say, self._entry
+        headline = say.trn(
+            "{client} sent {n} record again, and {node} appended it",
+            "{client} sent {n} records again, and {node} appended them",
+            entry.records,
+            client=self._client,
+            node=self._node,
+        )
+        self._own(headline, "" if entry.is_idempotent else say.tr("the producer is not idempotent"))
+
+    def _failure(self, attempt: LedgerStep) -> None:
+        """Add what became of the answer to an attempt, and why."""
+        tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
+        failed_ms = max(entry.failed_ms, attempt.at_ms)
+        span = attempt.at_ms, failed_ms
+
+        def is_cause(hit: RuleHit) -> bool:
+            fits = hit.applied.detail == entry.error if entry.error else hit.applied.effect in _WITHOUT_ANSWER
+            return fits and (hit.api, hit.client_id, hit.node_id) == ("Produce", entry.client_id, attempt.node_id)
+
+        # A rule hits a request before the broker appends its records.
+        causes: list[ev.Event | None] = [*history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms, is_cause)[-1:]]
+        if not causes and not entry.error:
+            causes += absences(history, attempt.node_id, span[0], failed_ms + ONE_COMMIT_MS)
+            causes += link_faults(history, attempt.node_id, [CLIENTS], *span)
+        if not causes:
+            causes += self._held_up_by(attempt.node_id, *span)
+        if not tracer.trace(*causes):
+            tracer.missing(failed_ms, say.tr("No recorded fault explains why this attempt failed."))
+        text = say.tr("{client} was answered with {error}") if entry.error else say.tr("no answer reached {client}")
+        thing = Thing(attempt.node_id, client_id=entry.client_id)
+        tracer.add(Step(failed_ms, text.format(client=self._client, error=entry.error), thing=thing))
+
+    def _held_up_by(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
+        """The partition's changes around an attempt, and the faults that kept its followers from answering one with acks=all."""
+        entry, history = self._entry, self._history
+        changes = self._tracer.changes(entry.topic, entry.partition)
+        found: list[ev.Event] = [
+            one for one in changes if entry.error and since_ms - ONE_COMMIT_MS <= one.at_ms <= until_ms + ONE_COMMIT_MS
+        ]
+        if entry.acks < 0:
+            isr = next((one.new_isr for one in changes if one.at_ms <= since_ms), changes[-1].old_isr if changes else ())
+            found += link_faults(history, leader_id, isr or None, since_ms, until_ms)
+            found += (one for follower_id in isr for one in absences(history, follower_id, since_ms, until_ms))
+        return found
+
+    # --- groups ------------------------------------------------------------------------------------
+
+    def fetched_again(self) -> None:
+        tracer, say, entry = self._tracer, self._say, self._entry
+        self._last_fetch()
+        has_cause = self._reset()
+        if entry.cause == "new_consumer":
+            has_cause |= entry.other.at_ms >= 0 and tracer.rebalances(entry.group, entry.other.at_ms, entry.step.at_ms)
+            if not has_cause:
+                tracer.missing(entry.step.at_ms, say.tr("No rebalance or reset was recorded between the two fetches."))
+        headline = say.trn("{client} fetched {n} record again", "{client} fetched {n} records again", entry.records, client=self._client)
+        is_new = entry.cause == "new_consumer"
+        self._own(headline, say.tr("it began at the committed offset") if is_new else say.tr("it changed its position"))
+
+    def skipped(self) -> None:
+        say, entry = self._say, self._entry
+        self._last_fetch()
+        if entry.cause == "deleted":
+            trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
+            text = say.tr("the log's start passed them")
+        else:
+            self._reset()
+            text = say.tr("an offset beyond them was committed") if entry.cause == "commit" else say.tr("it changed its position")
+        self._own(
+            say.trn("{group} was never given {n} record", "{group} was never given {n} records", entry.records, group=entry.group), text
+        )
+
+    def _last_fetch(self) -> None:
+        say, entry = self._say, self._entry
+        text = say.tr("{client} had fetched up to offset {offset}")
+        self._other(text.format(client=entry.other.client_id or entry.group, offset=say.number(entry.other.offset)))
+
+    def _reset(self) -> bool:
+        entry = self._entry
+
+        def moves_partition(reset: ev.OffsetsReset) -> bool:
+            return reset.group_id == entry.group and any(move[:2] == (entry.topic, entry.partition) for move in reset.moves)
+
+        return self._tracer.trace(
+            *self._history.find(ev.OffsetsReset, entry.other.at_ms, entry.step.at_ms + ONE_COMMIT_MS, moves_partition)[-1:]
+        )

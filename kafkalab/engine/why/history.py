@@ -1,0 +1,40 @@
+"""The events from which chains are built."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from math import inf
+from operator import attrgetter
+from typing import Final, TypeVar, cast
+
+from kafkalab.engine.telemetry.events import Event
+
+EVENTS_PER_CLASS_MAX: Final = 10_000
+
+E = TypeVar("E", bound=Event)
+
+
+class EventHistory:
+    """The newest events of each class, so that frequent ones do not push out a kill or a cut.
+
+    Threads may add while another reads: each step on a deque or dict here is atomic.
+    """
+
+    def __init__(self) -> None:
+        self._events: dict[type[Event], deque[Event]] = {}
+
+    def add(self, event: Event) -> None:
+        """Keep an event."""
+        if (kept := self._events.get(type(event))) is None:
+            kept = self._events.setdefault(type(event), deque(maxlen=EVENTS_PER_CLASS_MAX))
+        kept.append(event)
+
+    def find(self, kind: type[E], since_ms: float = -inf, until_ms: float = inf, where: Callable[[E], object] = bool) -> list[E]:
+        """The events of a class in a span of time that includes its ends, oldest first."""
+        kept = cast("list[E]", list(self._events.get(kind, ())))
+        return sorted((one for one in kept if since_ms <= one.at_ms <= until_ms and where(one)), key=attrgetter("at_ms"))
+
+    def latest(self, kind: type[E], until_ms: float = inf, where: Callable[[E], object] = bool) -> E | None:
+        """The newest event of a class up to a time."""
+        return next(reversed(self.find(kind, -inf, until_ms, where)), None)

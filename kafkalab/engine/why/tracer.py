@@ -1,0 +1,282 @@
+"""Follows events back to their causes, and collects them as a chain."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from itertools import groupby
+from math import inf
+from typing import Final
+
+from kafkalab.engine.common.ids import OFFSETS_TOPIC
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
+from kafkalab.engine.telemetry.wording import words_of
+from kafkalab.engine.telemetry.wording.faults import cut_off, party_words
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.why.chain import Chain, Step, Thing
+from kafkalab.engine.why.faults import CLIENTS, absences, link_faults, obstacles
+from kafkalab.engine.why.history import E, EventHistory
+
+ONE_COMMIT_MS: Final = 1_000.0
+"""The events of one commit of the controller are stamped one after the other, on a busy machine this far apart."""
+STEPS_MAX: Final = 40
+"""Causes are followed no further once a chain has this many steps."""
+_UNCLEAN: Final = "unclean.leader.election.enable"
+_OF_MEMBERS: Final = frozenset({"Heartbeat", "ConsumerGroupHeartbeat", "JoinGroup", "SyncGroup"})
+_BEGINS_REBALANCE: Final = frozenset({"PreparingRebalance", "Assigning"})
+_SETTLED: Final = frozenset({"Stable", "Empty", "Dead"})
+
+
+class Tracer:
+    """Builds one chain. Callers add what is to be explained, and the tracer adds the recorded causes."""
+
+    def __init__(self, history: EventHistory, say: Voice) -> None:
+        self.history = history
+        self.say = say
+        self._steps: list[tuple[float, Step]] = []
+        self._seen: set[int] = set()
+        self._effect_ms = inf
+        """The time of the step whose causes are being added. No cause is sorted behind its effect, whatever their stamps say."""
+
+    def chain(self) -> Chain:
+        """The steps so far. The cuts that isolate a node are one step."""
+        ordered = [step for _, step in sorted(self._steps, key=lambda placed: placed[0])]
+        steps: list[Step] = []
+        for _, alike in groupby(ordered, _command_of):
+            first, *more = alike
+            if more and isinstance(first.event, ev.LinkCut):
+                targets = [step.event.target for step in (first, *more) if isinstance(step.event, ev.LinkCut)]
+                others = ", ".join(party_words(target, self.say) for target in dict.fromkeys(targets))
+                first = replace(first, headline=cut_off(first.event, others, self.say))
+            steps.append(first)
+        return Chain(tuple(steps))
+
+    def add(self, step: Step) -> None:
+        """Add a fact that is no event."""
+        if all(step != known for _, known in self._steps):
+            self._steps.append((min(step.at_ms, self._effect_ms), step))
+
+    def missing(self, at_ms: float, sentence: str) -> None:
+        """Say that a link of the chain was not recorded."""
+        self.add(Step(at_ms, sentence, is_missing=True))
+
+    def tell(self, *events: ev.Event | None) -> None:
+        """Add events without their causes."""
+        for event in events:
+            if event is not None and id(event) not in self._seen:
+                self._seen.add(id(event))
+                self._add_event(event)
+
+    def trace(self, *events: ev.Event | None) -> bool:
+        """Add events with their causes. Returns whether there was one."""
+        for event in events:
+            if event is not None and id(event) not in self._seen:
+                self._seen.add(id(event))
+                later_ms, self._effect_ms = self._effect_ms, min(self._effect_ms, event.at_ms)
+                if len(self._seen) <= STEPS_MAX:
+                    self._trace_causes(event)
+                else:
+                    self.missing(0.0, self.say.tr("Earlier causes are left out."))
+                self._add_event(event)
+                self._effect_ms = later_ms
+        return any(event is not None for event in events)
+
+    def _add_event(self, event: ev.Event) -> None:
+        words = words_of(event, self.say)
+        self._steps.append((min(event.at_ms, self._effect_ms), Step(event.at_ms, words.headline, words.details, _thing_of(event), event)))
+
+    def _trace_causes(self, event: ev.Event) -> None:
+        history = self.history
+        match event:
+            case ev.PartitionChanged():
+                self._partition_changed(event)
+            case ev.BrokerFenced() if event.silent_ms:
+                self.silence(event.broker_id, [event.node_id], event.at_ms - event.silent_ms, event.at_ms)
+            case ev.BrokerFenced():
+                # A broker that registers again has been restarted within its session.
+                started = history.latest(ev.NodeStarted, event.at_ms, lambda one: one.node_id == event.broker_id)
+                registered = history.find(ev.BrokerRegistered, event.at_ms, event.at_ms, lambda one: one.broker_id == event.broker_id)
+                self.trace(started if registered else None)
+            case ev.NodeStarted():
+                self.trace(*absences(history, event.node_id, event.at_ms - 1, event.at_ms))
+            case ev.QuorumLeaderElected():
+                self._quorum_leader_elected(event)
+            case ev.LogTruncated() | ev.FirstWriteAcknowledged():
+                self.trace(self.election(event.topic, event.partition, event.at_ms))
+            case ev.CoordinatorLoaded():
+                self.trace(self.election(OFFSETS_TOPIC, event.partition, event.at_ms))
+            case RuleHit():
+                self.rule(event.applied.rule_id, event.at_ms)
+
+    # --- nodes and rules ---------------------------------------------------------------------------
+
+    def silence(self, node_id: int, peers: Collection[int] | None, since_ms: float, until_ms: float) -> None:
+        """Add why some peers (None: the other nodes) did not hear from a node during a span."""
+        if not self.trace(*obstacles(self.history, node_id, peers, since_ms, until_ms)):
+            self.missing(until_ms, self.say.tr("No recorded fault explains the silence of {node}.").format(node=self.say.node(node_id)))
+
+    def rule(self, rule_id: int, at_ms: float) -> None:
+        """Add how a rule came to be on."""
+        self.tell(self.history.latest(RuleChanged, at_ms, lambda one: one.rule_id == rule_id and one.change in ("added", "on")))
+
+    def _quorum_leader_elected(self, event: ev.QuorumLeaderElected) -> None:
+        history = self.history
+        former = history.latest(ev.QuorumLeaderElected, event.at_ms, lambda one: one.epoch < event.epoch)
+        since_ms = -inf if former is None else former.at_ms
+        changes = history.find(ev.RaftStateChanged, since_ms, event.at_ms)
+        own = [one for one in changes if one.node_id == event.node_id]
+        # The winner's last departure from a leader began this election; each failed round in between would add steps.
+        stood = next((one for one in reversed(own) if one.old_state in ("follower", "leader")), own[0] if own else None)
+        if former is not None:
+            resigned = next((one for one in changes if (one.node_id, one.new_state) == (former.node_id, "resigned")), None)
+            began_ms = min((one.at_ms for one in (stood, resigned) if one is not None), default=event.at_ms)
+            if resigned is None:
+                self.silence(former.node_id, [event.node_id], began_ms, began_ms)
+            else:
+                faults = obstacles(history, former.node_id, None, began_ms, event.at_ms)
+                others = {one.node_id for one in changes} | set(former.votes)
+                self.trace(*faults or [one for other in sorted(others) for one in absences(history, other, began_ms, began_ms)], resigned)
+        votes = history.find(
+            ev.VoteAnswered,
+            since_ms,
+            event.at_ms,
+            lambda one: (one.candidate_id, one.epoch, one.pre_vote) == (event.node_id, event.epoch, False),
+        )
+        self.tell(stood, next((one for one in own if (one.new_state, one.epoch) == ("candidate", event.epoch)), None), *votes)
+
+    # --- partitions --------------------------------------------------------------------------------
+
+    def changes(self, topic: str, partition: int, until_ms: float = inf) -> list[ev.PartitionChanged]:
+        """The changes of a partition up to a time, newest first. Those of a deleted topic of the same name are left out."""
+        deleted = self.history.latest(ev.TopicDeleted, until_ms, lambda one: one.topic == topic)
+        since_ms = -inf if deleted is None else deleted.at_ms
+        return self.history.find(ev.PartitionChanged, since_ms, until_ms, lambda one: (one.topic, one.partition) == (topic, partition))[
+            ::-1
+        ]
+
+    def election(self, topic: str, partition: int, until_ms: float = inf) -> ev.PartitionChanged | None:
+        """The last change of a partition's leader up to a time."""
+        return next((one for one in self.changes(topic, partition, until_ms) if one.old_leader != one.new_leader), None)
+
+    def departure(self, topic: str, partition: int, broker_id: int, until_ms: float) -> ev.PartitionChanged | None:
+        """The last change up to a time by which a broker left a partition's ISR."""
+        return next((one for one in self.changes(topic, partition, until_ms) if broker_id in {*one.old_isr} - {*one.new_isr}), None)
+
+    def setting(self, topic: str, name: str, until_ms: float) -> ev.SettingsChanged | None:
+        """The last change of a topic's setting up to a time."""
+        return self.history.latest(
+            ev.SettingsChanged,
+            until_ms,
+            lambda one: (one.kind, one.name) == ("topic", topic) and name in (change.name for change in one.changes),
+        )
+
+    def _partition_changed(self, event: ev.PartitionChanged) -> None:
+        history, at_ms = self.history, event.at_ms
+        is_election = event.old_leader != event.new_leader
+        replaced = {event.old_leader} - {-1} if is_election and event.election != "preferred" else set()
+        for broker_id in sorted({*event.old_isr} - {*event.new_isr} | replaced):
+            near = history.find(ev.BrokerFenced, at_ms - ONE_COMMIT_MS, at_ms + ONE_COMMIT_MS)
+            if not self.trace(*(one for one in near if (one.broker_id, one.node_id) == (broker_id, event.node_id))):
+                # The event's own cause names a shutdown, a reassignment or a follower's lag, so nothing is missing here.
+                self.trace(*obstacles(history, broker_id, [event.old_leader], at_ms, at_ms))
+        if not is_election or event.new_leader < 0:
+            return
+        earlier = [one for one in self.changes(event.topic, event.partition, at_ms) if one.new_leader_epoch < event.new_leader_epoch]
+        if event.old_leader < 0:
+            leaderless = next((one for one in earlier if one.old_leader != one.new_leader), None)
+            if not self.trace(leaderless):
+                self.missing(at_ms, self.say.tr("How the partition lost its leader was not recorded."))
+            elif leaderless is not None:
+                self.tell(
+                    *history.find(
+                        ev.BrokerUnfenced, leaderless.at_ms, at_ms + ONE_COMMIT_MS, lambda one: one.broker_id == event.new_leader
+                    )[:1]
+                )
+        if event.new_leader not in event.old_isr:
+            self.trace(self.departure(event.topic, event.partition, event.new_leader, at_ms))
+        if event.election == "unclean":
+            self.tell(self.setting(event.topic, _UNCLEAN, at_ms))
+
+    # --- groups ------------------------------------------------------------------------------------
+
+    def rebalances(self, group_id: str, since_ms: float, until_ms: float) -> bool:
+        """Add what began and ended the rebalances of a group within a span. Returns whether there was one."""
+        history = self.history
+        # A state change is reported right after the step that it belongs to.
+        states = history.find(ev.GroupStateChanged, since_ms, until_ms + ONE_COMMIT_MS, lambda one: one.group_id == group_id)
+        late = [one for one in states if one.at_ms > until_ms]
+        states = states[: len(states) - len(late)]
+        if late and (not states or states[-1].new_state not in _SETTLED):
+            states.append(late[0])
+        told = [one for one in states if one.new_state in _BEGINS_REBALANCE | _SETTLED or one.old_state in _SETTLED]
+        steps = history.find(RebalanceStepped, since_ms, until_ms, lambda one: one.group_id == group_id)
+        if steps:
+            self._coordinator_moved(steps[0])
+        for step in _ends([one for one in steps if one.removal]):
+            self._members_removed(step)
+        self.tell(*_ends(told))
+        if len(told) > len(_ends(told)):
+            self.missing(told[-STEPS_MAX // 4].at_ms - 1, self.say.tr("Further changes of the group are left out."))
+        return bool(told or steps)
+
+    def _coordinator_moved(self, first: RebalanceStepped) -> None:
+        before = self.history.latest(RebalanceStepped, first.at_ms, lambda one: one.group_id == first.group_id and one.at_ms < first.at_ms)
+        if before is None or before.coordinator_epoch == first.coordinator_epoch:
+            return
+        moves = self.history.find(
+            ev.PartitionChanged,
+            before.at_ms,
+            first.at_ms,
+            lambda one: (one.topic, one.old_leader, one.new_leader) == (OFFSETS_TOPIC, before.node_id, first.node_id),
+        )
+        # The events do not name the group's partition. Whichever it is, it moved for the same cause as these.
+        if len({one.cause for one in moves}) == 1:
+            self._partition_changed(moves[0])
+        if before.node_id != first.node_id:
+            text = self.say.tr("{new} has replaced {old} as the coordinator of {group}")
+            headline = text.format(new=self.say.node(first.node_id), old=self.say.node(before.node_id), group=first.group_id)
+            self.add(Step(first.at_ms, headline, thing=Thing(first.node_id)))
+
+    def _members_removed(self, event: RebalanceStepped) -> None:
+        say, history = self.say, self.history
+        for gone in (step for step in event.members if step.phase == "gone"):
+            named = history.latest(RebalanceStepped, event.at_ms, lambda one, key=gone.member_id: _name_in(one, key))  # type: ignore[misc]
+            name = gone.member_id if named is None else _name_in(named, gone.member_id)
+            thing = Thing(group_id=event.group_id)
+            if gone.silent_ms:
+                since_ms = event.at_ms - gone.silent_ms
+                hits = [one for one in history.find(RuleHit, since_ms, event.at_ms) if one.client_id == name and one.api in _OF_MEMBERS]
+                if not self.trace(*hits[:1], *link_faults(history, event.node_id, [CLIENTS], since_ms, event.at_ms)):
+                    text = say.tr("Brokers cannot see why {member} fell silent: it may have crashed, hung or lost its network.")
+                    self.missing(since_ms, text.format(member=name))
+            headline = say.tr("{member} is no longer a member of {group}").format(member=name, group=event.group_id)
+            self.add(Step(event.at_ms, headline, (say.message(event.removal),), thing, event))
+
+
+def _ends(events: list[E]) -> list[E]:
+    """Of many events the first and the last ones."""
+    each = STEPS_MAX // 4
+    return events if len(events) <= 2 * each else [*events[:each], *events[-each:]]
+
+
+def _name_in(event: RebalanceStepped, member_id: str) -> str:
+    return next((step.name for step in event.members if step.member_id == member_id), "")
+
+
+def _command_of(step: Step) -> object:
+    event = step.event
+    return (event.source, event.both_ways) if isinstance(event, ev.LinkCut) else id(step)
+
+
+def _thing_of(event: ev.Event) -> Thing:
+    match event:
+        case ev.LinkCut() | ev.LinkImpaired() | ev.LinkHealed():
+            return Thing(event.target if event.source == CLIENTS else event.source)
+        case ev.SettingsChanged():
+            return Thing(topic=event.name if event.kind == "topic" else "")
+        case ev.LogTruncated():
+            return Thing(event.node_id, event.topic, event.partition, offsets=range(event.to_offset, event.from_offset))
+    node_id = getattr(event, "broker_id", event.node_id)
+    return Thing(node_id, getattr(event, "topic", ""), getattr(event, "partition", -1), getattr(event, "group_id", ""))

@@ -1,0 +1,43 @@
+"""Answers every *Why?* of the window in the inspector, and adds the action for the selected thing."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+if TYPE_CHECKING:
+    from kafkalab.ui.features.why.panel import WhyPanel
+
+_KINDS: Final = (LinkKind.PARTITION, LinkKind.QUORUM, LinkKind.GROUP)
+
+
+def install(context: WindowContext) -> None:
+    """The panel is built for the first question."""
+
+    @cache
+    def panel() -> WhyPanel:
+        from kafkalab.ui.features.why.panel import WhyPanel
+
+        return WhyPanel(context)
+
+    def why_not() -> str:
+        link = context.selection.link
+        return "" if link is not None and link.kind in _KINDS else tr("Select a partition, a group or the quorum.")
+
+    context.notice_handlers["why"] = lambda question: panel().ask(question)
+    context.registry.add(
+        Action(
+            "why.ask",
+            tr("Why?"),
+            lambda: None if (link := context.selection.link) is None else context.ask_why(link),
+            on=_KINDS,
+            tip=tr("The recorded facts that led to the last election or rebalance"),
+            why_not=why_not,
+        )
+    )
+    context.add_inspector_button([LinkKind.PARTITION, LinkKind.QUORUM], "why.ask")

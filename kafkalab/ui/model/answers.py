@@ -1,0 +1,132 @@
+"""Answers the questions of ``model/why.py`` from what the model has recorded."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.ledger import LedgerEntry
+from kafkalab.engine.telemetry.wording import words_of
+from kafkalab.engine.why.chain import Step, Thing
+from kafkalab.engine.why.entries import offsets_words, trace_entry
+from kafkalab.engine.why.errors import trace_error
+from kafkalab.engine.why.faults import absences, link_faults
+from kafkalab.engine.why.tracer import ONE_COMMIT_MS, Tracer
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.error_rules import advice_of, reason_of
+from kafkalab.ui.model.ledger import Scope
+from kafkalab.ui.model.ledger_words import COUNTS
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.timeline.voice import WindowVoice
+from kafkalab.ui.model.why import CountOf, EntryOf, ErrorOf, Moment, Question
+
+
+class Answer(NamedTuple):
+    """What is explained, the steps that led to it, and what can be done."""
+
+    title: str
+    steps: tuple[Step, ...]
+    advice: str = ""
+
+
+def answer(cluster: ClusterModel, question: Question) -> Answer:
+    """The chain for a question. It has no steps if nothing about it was recorded."""
+    tracer, advice = Tracer(cluster.events, WindowVoice(cluster.node_name)), ""
+    match question:
+        case ev.GroupStateChanged():
+            return answer(cluster, Moment(Link.group(question.group_id), question.at_ms))
+        case ev.Event():
+            tracer.trace(question)
+            title = words_of(question, tracer.say).headline
+        case CountOf():
+            title = _trace_entry(tracer, cluster.ledger.entries(question.scope, question.kind))
+        case EntryOf():
+            entries = cluster.ledger.entries(Scope(question.topic), question.kind)
+            title = _trace_entry(tracer, [entry for entry in entries if EntryOf.entry(entry) == question])
+        case ErrorOf():
+            title, advice = question.error, _trace_error(cluster, tracer, question)
+        case Link():
+            return answer(cluster, Moment(question))
+        case Moment():
+            title = _trace_state(cluster, tracer, *question)
+    return Answer(title, tracer.chain().steps, advice)
+
+
+def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
+    """The link to what a step is about; None if that has no page any more."""
+    links = (
+        *(client.link for client in cluster.clients.values() if thing.client_id and thing.client_id in client.client_ids),
+        Link.group(thing.group_id),
+        Link.of_partition(thing.topic, thing.partition),
+        Link.topic(thing.topic),
+        Link.node(thing.node_id),
+    )
+    return next(filter(cluster.exists, links), None)
+
+
+def _trace_entry(tracer: Tracer, entries: list[LedgerEntry]) -> str:
+    if not entries:
+        return ""
+    entry = entries[0]
+    trace_entry(tracer, entry)
+    return f"{entry.topic}-{entry.partition} @ {offsets_words(entry, tracer.say)}: {tr(COUNTS[entry.kind].name)}"
+
+
+def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float) -> str:
+    history, until_ms = cluster.events, min(at_ms, cluster.now_ms + ONE_COMMIT_MS)
+    match link.kind:
+        case LinkKind.GROUP:
+            log = cluster.group_tracker.rebalance_logs.get(link.name)
+            if found := [one for one in (log.rebalances if log else ()) if one.began_ms <= at_ms]:
+                tracer.rebalances(link.name, found[-1].began_ms, found[-1].ended_ms or cluster.now_ms)
+            if not tracer.chain().steps:
+                tracer.tell(history.latest(ev.GroupStateChanged, at_ms, lambda one: one.group_id == link.name))
+            return tr("A rebalance of {group}").format(group=link.name)
+        case LinkKind.PARTITION | LinkKind.REPLICA:
+            election = tracer.election(link.name, link.partition, at_ms)
+            bands = [band for band in cluster.failover.bands.get(TopicPartition(link.name, link.partition), ()) if band.start_ms <= at_ms]
+            if len(bands) > 1 and bands[-1].is_gap and (election is None or election.new_leader >= 0):
+                # The controller has not noticed yet that the leader is gone.
+                tracer.silence(bands[-2].leader, None, bands[-1].start_ms, until_ms)
+            elif not tracer.trace(election):
+                tracer.tell(history.latest(ev.TopicCreated, at_ms, lambda one: one.topic == link.name))
+            return tr("The leader of {partition}").format(partition=link.topic_partition)
+        case LinkKind.QUORUM:
+            elected = history.latest(ev.QuorumLeaderElected, at_ms)
+            is_lost = next((band.is_gap for band in reversed(cluster.failover.quorum) if band.start_ms <= at_ms), False)
+            if not is_lost:
+                tracer.trace(elected)
+            for node in cluster.controllers if is_lost else ():
+                tracer.trace(
+                    *absences(history, node.node_id, until_ms, until_ms), *link_faults(history, node.node_id, None, until_ms, until_ms)
+                )
+            return tr("The leader of the quorum")
+        case _:
+            node_id, peers = link.node_id, [link.other_id] if link.kind is LinkKind.LINK else None
+            tracer.trace(*absences(history, node_id, until_ms, until_ms), *link_faults(history, node_id, peers, until_ms, until_ms))
+            fenced = history.latest(ev.BrokerFenced, at_ms, lambda one: one.broker_id == node_id)
+            if fenced is not None and not history.find(ev.BrokerUnfenced, fenced.at_ms, at_ms, lambda one: one.broker_id == node_id):
+                tracer.trace(fenced)
+            return cluster.name_of(link)
+
+
+def _trace_error(cluster: ClusterModel, tracer: Tracer, question: ErrorOf) -> str:
+    found = [
+        (connection.key.node_id, given)
+        for connection in (*cluster.connections.values(), *cluster.closed_connections)
+        for given in connection.level.errors
+        if ErrorOf.given(connection.level.client_id, given) == question
+    ]
+    if not found:
+        return ""
+    node_id, given = max(found, key=lambda pair: pair[1].last_ms)
+    trace_error(tracer, given, node_id)
+    headline = tr("{node} answered {api} of {client} with {error}").format(
+        node=cluster.node_name(node_id), api=given.api, client=question.client_id or tr("a client"), error=given.error
+    )
+    tracer.add(
+        Step(given.last_ms, headline, tuple(filter(None, (given.subject, reason_of(given)))), Thing(node_id, client_id=question.client_id))
+    )
+    return advice_of(given)
