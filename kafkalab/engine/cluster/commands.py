@@ -31,6 +31,7 @@ from kafkalab.engine.cluster.command import (
     commands_of,
 )
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.log_commands import LogCommands
 from kafkalab.engine.cluster.rule_commands import RuleCommands
 from kafkalab.engine.cluster.wire_commands import TOPIC, WireCommands
 from kafkalab.engine.common.ids import TopicPartition
@@ -244,7 +245,7 @@ class ClientCommands(WireCommands, AclCommands):
             )
 
 
-class ClusterCommands(ClientCommands, RuleCommands):
+class ClusterCommands(ClientCommands, LogCommands, RuleCommands):
     """Each command returns when it is done, and may be called from any thread.
 
     A command that fails raises :class:`HostError`, whose message says why.

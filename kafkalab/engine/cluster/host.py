@@ -41,6 +41,7 @@ from kafkalab.engine.cluster.new_topics import create_missing
 from kafkalab.engine.cluster.nodes.clocks import ClockControl
 from kafkalab.engine.cluster.nodes.disk_faults import DiskControl
 from kafkalab.engine.cluster.nodes.link_faults import LinkControl
+from kafkalab.engine.cluster.nodes.log_access import LogAccess
 from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunState, seconds_left, wall_ms
 from kafkalab.engine.cluster.nodes.process_runner import ProcessRunner
 from kafkalab.engine.cluster.nodes.rule_control import RuleControl
@@ -69,7 +70,9 @@ from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, a
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.cells import Cells
 from kafkalab.engine.log.disk.dir_lock import WINDOW, DirLock, DirLocked
+from kafkalab.engine.log.pieces import LogPiece
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.record.batch import Record, build_batch
@@ -158,6 +161,7 @@ class LocalCluster(ClusterCommands, ClientFindings):
         runners: RunnerFactory = runner_factory or (ProcessRunner if options.isolation == "process" else NodeRunner)
         self._supervisor = NodeSupervisor(self.hub, runners, self._links, self._clocks, self._rules, self._closing)
         self._disks = DiskControl(self._supervisor)
+        self._logs = LogAccess(self._supervisor, self.hub, self._wait_for_levels)
 
     # --- the cluster as a whole ------------------------------------------------------------------
 
@@ -356,6 +360,17 @@ class LocalCluster(ClusterCommands, ClientFindings):
             nodes=self._supervisor.facts(),
             levels=self.hub.levels(),
         )
+
+    def read_cells(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> Cells:
+        """The records of at most 256 offsets in one replica's own log, also a follower's, and also above the high watermark.
+
+        :raises HostError: when the broker does not run, has no such replica, or cannot read it.
+        """
+        return self._logs.cells(node_id, topic, partition, first_offset, end_offset)
+
+    def read_batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
+        """The bytes of the batch that covers an offset in one replica's own log, with its file, position and index entry."""
+        return self._logs.batch(node_id, topic, partition, offset)
 
     # --- brokers -----------------------------------------------------------------------------------------
 

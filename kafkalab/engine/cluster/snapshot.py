@@ -31,6 +31,7 @@ from kafkalab.engine.telemetry.levels import (
     TopicKey,
     TopicLevel,
 )
+from kafkalab.engine.telemetry.outlines import OutlineKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -315,5 +316,5 @@ def _groups(levels: Mapping[LevelKey, Level]) -> dict[str, GroupSnapshot]:
 
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """The levels that a node reports of itself, which are removed when it ends."""
-    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | HeldKey
+    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | OutlineKey | ConnectionKey | LogsKey | HeldKey
     return [key for key in keys if isinstance(key, own) and key.node_id == node_id]

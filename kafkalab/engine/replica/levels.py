@@ -1,4 +1,4 @@
-"""Telemetry of replicas: samples of the offsets and segments of those that have changed."""
+"""Telemetry of replicas: samples of the offsets, segments and outlines of those that have changed."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.replica.outlines import ReplicaOutlines
 from kafkalab.engine.replica.record_counts import RecordCounts
 from kafkalab.engine.telemetry.levels import (
     SEGMENTS_INTERVAL_MS,
@@ -22,6 +23,7 @@ from kafkalab.engine.telemetry.levels import (
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from kafkalab.engine.log.manager.manager import LogManager
     from kafkalab.engine.log.partition.log import Log
     from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
@@ -30,7 +32,7 @@ if TYPE_CHECKING:
 class ReplicaLevels:
     """Samples changed partitions. The timer runs only while something has changed."""
 
-    def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink) -> None:
+    def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink, logs: LogManager) -> None:
         self._node_id = node_id
         self._clock = clock
         self._sink = sink
@@ -39,6 +41,7 @@ class ReplicaLevels:
         self._segments_changed: dict[HostedPartition, None] = {}
         self._segments_timer = Alarm(clock)
         self._counts = RecordCounts()
+        self.outlines = ReplicaOutlines(node_id, sink, logs)
 
     def mark(self, partition: HostedPartition) -> None:
         """Include the partition in the next sample."""
@@ -58,6 +61,7 @@ class ReplicaLevels:
             self._segments_changed[partition] = None
             topic, index = partition.topic_partition
             log = partition.log
+            self.outlines.tell_epochs(log)
             self._sink.level(
                 ReplicaKey(self._node_id, topic, index),
                 ReplicaLevel(
@@ -83,9 +87,10 @@ class ReplicaLevels:
         for partition in changed:
             topic, index = partition.topic_partition
             log = partition.log
-            empty = self._counts.empty_offsets(log) if partition.is_leader or not log.first_dirty_offset else None
+            empty = self._counts.empty_offsets(log)
             self._sink.level(SegmentsKey(self._node_id, topic, index), segments_level(log, empty))
-            if empty is None and partition.is_leader and self._counts.is_exhausted:
+            self.outlines.tell(log, self._counts.remains(partition.topic_partition))
+            if empty is None and self._counts.is_exhausted:
                 self.mark(partition)
 
     def forget(self, partition: HostedPartition) -> None:
@@ -97,6 +102,7 @@ class ReplicaLevels:
         topic, index = partition.topic_partition
         self._segments_changed.pop(partition, None)
         self._counts.forget(partition.topic_partition)
+        self.outlines.forget(partition.topic_partition)
         self._sink.level(ReplicaKey(self._node_id, topic, index), None)
         self._sink.level(SegmentsKey(self._node_id, topic, index), None)
 

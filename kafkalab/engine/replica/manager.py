@@ -33,6 +33,7 @@ from kafkalab.engine.replica.offsets import FoundOffset, find_offset
 from kafkalab.engine.replica.quota import ReplicationQuotas
 from kafkalab.engine.replica.reader import ReplicaReader
 from kafkalab.engine.replica.registered_brokers import RegisteredBrokers
+from kafkalab.engine.replica.upkeep import ReplicaUpkeep
 from kafkalab.engine.telemetry.events import FirstWriteAcknowledged, LogTruncated
 
 if TYPE_CHECKING:
@@ -105,7 +106,7 @@ class ReplicaManager:
         self._moves = LogDirMoves(
             clock=clock, log_manager=log_manager, assignments=self._assignments, on_moved=self.mark_changed, quota=self.quotas.moves
         )
-        self._levels = ReplicaLevels(node_id=node_id, clock=clock, sink=sink)
+        self._levels = ReplicaLevels(node_id=node_id, clock=clock, sink=sink, logs=log_manager)
         self._high_watermarks = HighWatermarkCheckpoint(node_id, log_manager)
         self._hosted = HostedReplicas(
             node_id=node_id,
@@ -125,6 +126,7 @@ class ReplicaManager:
         )
         self._partitions = self._hosted.partitions
         log_manager.on_segments_changed = self._segments_changed
+        log_manager.cleaner.on_state_changed = self._cleaner_changed
         self._awaited = AwaitedFollowers(clock)
         self.appender = ReplicaAppender(node_id, clock, self._hosted, log_manager.append_gate)
         self.reader = ReplicaReader(clock, self._hosted, self._awaited)
@@ -226,6 +228,10 @@ class ReplicaManager:
             partition.fetches.mark_dirty()
             self.mark_changed(partition)
 
+    def _cleaner_changed(self, tp: TopicPartition) -> None:
+        if (partition := self._partitions.get(tp)) is not None and not self._is_closed:
+            self.mark_changed(partition)
+
     def first_write_acknowledged(self, partition: HostedPartition, offset: int, client_id: str) -> None:
         """A new leader has acknowledged its first produce request."""
         topic, index = partition.topic_partition
@@ -248,6 +254,7 @@ class ReplicaManager:
     def truncated(self, partition: HostedPartition, from_offset: int, cause: str) -> None:
         """A log was truncated because it differed from the leader's."""
         topic, index = partition.topic_partition
+        self._levels.outlines.truncated(partition.log, from_offset, self._clock.wall_ms())
         self._sink.emit(
             LogTruncated(
                 at_ms=self._clock.wall_ms(),
@@ -309,6 +316,11 @@ class ReplicaManager:
     def partitions(self) -> Iterable[HostedPartition]:
         """All hosted partitions."""
         return self._partitions.values()
+
+    def upkeep(self, tp: PartitionKey) -> ReplicaUpkeep | None:
+        """What the cluster's host can ask of a hosted partition; None if this broker does not have it, or has stopped."""
+        partition = self._partitions.get(tp)
+        return None if partition is None or self._is_closed else ReplicaUpkeep(partition, self._log_manager, self._clock)
 
     def partition_or_raise(self, tp: PartitionKey) -> HostedPartition:
         """A hosted partition.

@@ -1,15 +1,19 @@
 """Counts the offsets that compaction has emptied, so that the window can say how many records a log holds.
 
-No file has that number. It comes from the batch headers of the compacted segments, each of which is read once.
+No file has that number. It comes from the batch headers of the compacted segments, each of which is read once. The same pass finds
+the holes, as long as they are few, and the oldest delete horizon.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.record.batch import HEADER_BYTES
+from kafkalab.engine.log.compaction.batch_filter import records_data, values_by_record
+from kafkalab.engine.record.batch import DELETE_HORIZON_BIT, HEADER_BYTES, BatchHeader
+from kafkalab.engine.record.keys import Stretch, iter_stretches
+from kafkalab.engine.telemetry.outlines import HOLES_TOLD_MAX
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.ids import TopicPartition
@@ -19,13 +23,36 @@ if TYPE_CHECKING:
 BATCHES_PER_SAMPLE_MAX: Final = 5_000
 """For all logs of a broker together. The node serves no request while it reads."""
 _CHUNK_BYTES: Final = 4_096
+_OPENED_RECORDS_MAX: Final = 4_096
+"""The records of a larger batch are not read."""
+_RECORDS_PER_HEADER: Final = 4
+"""Reading this many records takes as long as reading a header."""
+
+
+class Remains(NamedTuple):
+    """What compactions have left of a log; see :class:`~kafkalab.engine.telemetry.outlines.OutlineLevel`."""
+
+    holes: tuple[tuple[int, int], ...] = ()
+    holes_from: int = 0
+    delete_horizon_ms: int = -1
 
 
 @dataclass(slots=True)
 class _Count:
+    next_offset: int  # after the last record that was seen
+    end_offset: int = 0
     position: int = 0
     records: int = 0
     has_failed: bool = False
+    holes: list[tuple[int, int]] | None = field(default_factory=list)  # None: too many, or not known
+    delete_horizon_ms: int = -1
+
+    def note_records(self, first_offset: int, end_offset: int) -> None:
+        if self.holes is not None and first_offset > self.next_offset:
+            self.holes.append((self.next_offset, first_offset))
+            if len(self.holes) > HOLES_TOLD_MAX:
+                self.holes = None
+        self.next_offset = max(self.next_offset, end_offset)
 
 
 class RecordCounts:
@@ -57,11 +84,29 @@ class RecordCounts:
         for segment, end in zip(segments, ends, strict=True):
             if segment.base_offset < log.first_dirty_offset and end > start:
                 key = segment, segment.size, start
-                count = counts[key] = known.get(key) or _Count()
+                count = counts[key] = known.get(key) or _Count(start)
+                count.end_offset = end
                 if self._finish(count, segment, start):
                     empty[segment.base_offset] = end - start - count.records
             start = max(start, end)
         return empty if len(empty) == len(counts) else None
+
+    def remains(self, tp: TopicPartition) -> Remains:
+        """The holes and the delete horizon, as far as :meth:`empty_offsets` has read."""
+        counts = self._counts.get(tp)
+        if not counts:
+            return Remains()
+        holes: list[tuple[int, int]] = []
+        holes_from = 0
+        for (_, size, _), count in reversed(counts.items()):
+            if count.holes is None or count.position + HEADER_BYTES <= size or len(holes) + len(count.holes) >= HOLES_TOLD_MAX:
+                holes_from = count.end_offset
+                break
+            for first, end in reversed([*count.holes, (count.next_offset, count.end_offset)]):
+                if first < end:
+                    holes.append((first, holes.pop()[1] if holes and holes[-1][0] == end else end))
+        horizons = [count.delete_horizon_ms for count in counts.values() if count.delete_horizon_ms >= 0]
+        return Remains(tuple(reversed(holes)), holes_from, min(horizons, default=-1))
 
     def forget(self, tp: TopicPartition) -> None:
         """The partition is not reported any more."""
@@ -73,6 +118,8 @@ class RecordCounts:
                 for position, header in segment.headers(count.position, chunk_bytes=_CHUNK_BYTES):
                     if not header.is_control:
                         count.records += max(0, min(header.record_count, header.next_offset - start))
+                    if header.record_count and header.next_offset > start:
+                        self._note_batch(count, segment, position, header)
                     count.position = position + header.size_bytes
                     self._batches_left -= 1
                     if self._batches_left <= 0:
@@ -81,3 +128,25 @@ class RecordCounts:
                 # The next fetch or compaction meets the same fault, and reports it.
                 count.has_failed = True
         return count.position + HEADER_BYTES > segment.size
+
+    def _note_batch(self, count: _Count, segment: Segment, position: int, header: BatchHeader) -> None:
+        has_holes = count.holes is not None and header.record_count <= header.last_offset_delta
+        is_older = bool(header.attributes & DELETE_HORIZON_BIT) and not 0 <= count.delete_horizon_ms <= header.base_timestamp
+        stretches = self._stretches(segment, position, header) if has_holes or is_older else []
+        # A batch keeps its horizon when its last tombstone is gone.
+        if is_older and (header.is_control or not all(all(values_by_record(stretch)) for stretch in stretches)):
+            count.delete_horizon_ms = header.base_timestamp
+        if not has_holes:
+            count.note_records(header.base_offset, header.next_offset)
+        elif not stretches:
+            count.holes = None
+        else:
+            for offset in (header.base_offset + delta for stretch in stretches for delta in stretch.offset_deltas):
+                count.note_records(offset, offset + 1)
+
+    def _stretches(self, segment: Segment, position: int, header: BatchHeader) -> list[Stretch]:
+        if header.record_count > _OPENED_RECORDS_MAX:
+            return []
+        data, first, end = records_data(segment.file.read(position, header.size_bytes), 0, header)
+        self._batches_left -= header.record_count // _RECORDS_PER_HEADER + len(data) // _CHUNK_BYTES
+        return list(iter_stretches(data, header.record_count, first, end))

@@ -13,6 +13,7 @@ from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
+from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
@@ -156,6 +157,7 @@ LevelKey = (
     | TopicKey
     | ReplicaKey
     | SegmentsKey
+    | OutlineKey
     | ConnectionKey
     | ClosedConnectionKey
     | GroupKey
@@ -488,6 +490,7 @@ Level = (
     | TopicLevel
     | ReplicaLevel
     | SegmentsLevel
+    | OutlineLevel
     | ConnectionLevel
     | ClosedConnectionLevel
     | GroupLevel

@@ -18,6 +18,7 @@ from kafkalab.engine.telemetry.levels import (
     RetentionFacts,
     SegmentFacts,
 )
+from kafkalab.engine.telemetry.outlines import NO_OUTLINE, OutlineLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.elections import LeaderElection, QuorumElection
 from kafkalab.ui.model.links import Link
@@ -175,6 +176,7 @@ class Replica:
     first_dirty_offset: int = -1  # where the part that was not compacted yet begins, -1: the log is not compacted
     empty_offsets: int = 0  # offsets whose records compaction has removed, -1: not counted
     retention: RetentionFacts = KEPT_FOR_EVER  # the settings by which segments are deleted
+    outline: OutlineLevel = NO_OUTLINE  # leader epochs, transactions, holes, the cleaner
     lag: int = 0  # records behind the leader's log end
     left_isr_at_ms: float = -1.0  # when it last left the ISR, -1: it is in it
     offline_since_ms: float = -1.0  # -1: not offline

@@ -1,9 +1,10 @@
-"""Replicas as their own brokers report them: offsets, sizes, segments."""
+"""Replicas as their own brokers report them: offsets, sizes, segments, outlines."""
 
 from __future__ import annotations
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.entities import Partition
 from kafkalab.ui.model.feed import LevelsByKind
@@ -21,10 +22,11 @@ class ReplicaReports:
         self._nodes = nodes
         self._transactions = transactions
         self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}  # of partitions that the controller has not reported
+        self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # an outline is not sent again until it changes
         self._moving: set[TopicPartition] = set()  # partitions whose rates are not zero
 
     def apply_levels(self, levels: LevelsByKind, now_ms: float, change: ChangeSet) -> None:
-        """Apply replicas, then their segments."""
+        """Apply replicas, then their segments and outlines."""
         touched: dict[TopicPartition, Partition] = {}
         if self._unplaced and "partition" in levels:
             for key in [key for key in self._unplaced if self._partitions.find(key.topic, key.partition) is not None]:
@@ -35,6 +37,9 @@ class ReplicaReports:
             refresh_lags(partition, leader_is_away=self._nodes.is_away(partition.leader))
         for key, segments in levels.get("segments", ()):
             self._update_segments(key, segments, change)
+        unplaced = list(self._unplaced_outlines.items()) if "partition" in levels else []
+        for outline_key, outline in (*unplaced, *levels.get("outline", ())):
+            self._update_outline(outline_key, outline, change)
 
     def _update(
         self, key: lv.ReplicaKey, level: lv.ReplicaLevel | None, now_ms: float, touched: dict[TopicPartition, Partition], change: ChangeSet
@@ -83,6 +88,17 @@ class ReplicaReports:
         replica.segment_list, replica.first_dirty_offset, replica.retention = level.segments, level.first_dirty_offset, level.retention
         replica.empty_offsets = level.empty_offsets
         change.touch_replica(TopicPartition(key.topic, key.partition))
+
+    def _update_outline(self, key: OutlineKey, level: OutlineLevel | None, change: ChangeSet) -> None:
+        self._unplaced_outlines.pop(key, None)
+        if level is None:
+            return
+        partition = self._partitions.find(key.topic, key.partition)
+        if partition is None or key.node_id not in partition.replicas:
+            self._unplaced_outlines[key] = level
+        else:
+            partition.replicas[key.node_id].outline = level
+            change.touch_replica(partition.topic_partition)
 
     def sample(self, span_ms: float) -> None:
         """Close an interval of the rates of partitions."""

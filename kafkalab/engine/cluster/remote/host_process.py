@@ -24,8 +24,19 @@ TELEMETRY_INTERVAL_S: Final = 0.025
 """The window reads telemetry thirty times a second."""
 
 CAPTURE_CALLS: Final = ("capture", "clear_requests", "clear_findings", "flush_telemetry", "read_requests")
+LOG_CALLS: Final = ("read_cells", "read_batch")
 HOST_CALLS: Final = frozenset(
-    {*CAPTURE_CALLS, "start", "wait_until_ready", "wait_until_healthy", "wait_until_all_gone", "kill_all", "describe", *COMMANDS}
+    {
+        *CAPTURE_CALLS,
+        *LOG_CALLS,
+        "start",
+        "wait_until_ready",
+        "wait_until_healthy",
+        "wait_until_all_gone",
+        "kill_all",
+        "describe",
+        *COMMANDS,
+    }
 )
 """Calls that are methods of the host."""
 CHANGES_NODES: Final = frozenset({"start", "add_broker", "remove_broker", "add_controller", "remove_controller"})

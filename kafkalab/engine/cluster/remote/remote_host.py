@@ -39,16 +39,30 @@ from kafkalab.engine.telemetry.levels import (
     RulesKey,
     SegmentsKey,
 )
+from kafkalab.engine.telemetry.outlines import OutlineKey
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.command import Call
     from kafkalab.engine.cluster.snapshot import ClusterSnapshot
+    from kafkalab.engine.log.cells import Cells
+    from kafkalab.engine.log.pieces import LogPiece
 
 _log = logging.getLogger(__name__)
 
 _OF_ONE_LIFE: Final = (
-    NodeKey | QuorumKey | ReplicaKey | SegmentsKey | ConnectionKey | LogsKey | LinksKey | ClockKey | RulesKey | HeldKey | FindingsKey
+    NodeKey
+    | QuorumKey
+    | ReplicaKey
+    | SegmentsKey
+    | OutlineKey
+    | ConnectionKey
+    | LogsKey
+    | LinksKey
+    | ClockKey
+    | RulesKey
+    | HeldKey
+    | FindingsKey
 )
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
@@ -219,6 +233,16 @@ class RemoteClusterHost(ForwardedCommands):
     def carry_out(self, call: Call) -> Any:
         """Carry out a command in the child."""
         return self._ask(call.name, *call.args, **call.named)
+
+    def read_cells(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> Cells:
+        """The records of a few offsets in one replica's own log."""
+        cells: Cells = self._ask("read_cells", node_id, topic, partition, first_offset, end_offset)
+        return cells
+
+    def read_batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
+        """The batch that covers an offset in one replica's own log."""
+        piece: LogPiece = self._ask("read_batch", node_id, topic, partition, offset)
+        return piece
 
     # --- captured requests, which stay in the child until they are read --------------------------------
 

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from itertools import islice
 
 from kafkalab.engine.log.compaction.cleaning import segments_between
+from kafkalab.engine.log.config import LONG_MAX
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.log.segments.segment import Segment
 from kafkalab.engine.record.batch import HEADER_BYTES
+from kafkalab.engine.telemetry.outlines import CleanerLimit
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -18,6 +21,10 @@ class LogToClean:
     first_dirty_offset: int
     first_uncleanable_offset: int
     """The base offset of the first segment that must not be compacted yet."""
+    limit: CleanerLimit
+    """Why that one must not."""
+    limit_ends_ms: int
+    """When it is older than ``min.compaction.lag.ms``; -1 for another limit."""
     clean_bytes: int
     cleanable_bytes: int
     is_overdue: bool
@@ -30,6 +37,11 @@ class LogToClean:
     @property
     def cleanable_ratio(self) -> float:
         return self.cleanable_bytes / self.total_bytes if self.total_bytes else 0.0
+
+    @property
+    def has_segments(self) -> bool:
+        """Whether any segment, dirty or not, lies before the first uncleanable offset."""
+        return self.first_uncleanable_offset > self.log.log_start_offset
 
     @property
     def is_due(self) -> bool:
@@ -51,10 +63,12 @@ def log_to_clean(log: Log, last_stable_offset: int, wall_ms: int) -> LogToClean:
     # Not records of open transactions, not the active segment, not records within min.compaction.lag.ms.
     limit = max(first_dirty_offset, min(last_stable_offset, log.active_base_offset))
     dirty = segments_between(inactive, first_dirty_offset, log.active_base_offset)
+    why, limit_ends_ms = _limit_of(log, last_stable_offset), -1
     if log.config.min_compaction_lag_ms > 0:
-        for segment in dirty:
-            if segment.largest_timestamp() > wall_ms - log.config.min_compaction_lag_ms:
-                limit = min(limit, max(first_dirty_offset, segment.base_offset))
+        for segment in segments_between(dirty, first_dirty_offset, limit):
+            if (old_enough_ms := segment.largest_timestamp() + log.config.min_compaction_lag_ms) > wall_ms:
+                limit = max(first_dirty_offset, segment.base_offset)
+                why, limit_ends_ms = CleanerLimit.MIN_LAG, min(old_enough_ms, LONG_MAX)
                 break
     behind = segments_between(inactive, limit, log.active_base_offset)
     first_uncleanable_offset = behind[0].base_offset if behind else log.active_base_offset
@@ -62,6 +76,8 @@ def log_to_clean(log: Log, last_stable_offset: int, wall_ms: int) -> LogToClean:
         log=log,
         first_dirty_offset=first_dirty_offset,
         first_uncleanable_offset=first_uncleanable_offset,
+        limit=why if behind else CleanerLimit.ACTIVE_SEGMENT,
+        limit_ends_ms=limit_ends_ms,
         clean_bytes=sum(segment.size for segment in segments_between(inactive, -1, first_dirty_offset)),
         cleanable_bytes=sum(
             segment.size
@@ -69,6 +85,13 @@ def log_to_clean(log: Log, last_stable_offset: int, wall_ms: int) -> LogToClean:
         ),
         is_overdue=_is_overdue(log, dirty, wall_ms),
     )
+
+
+def _limit_of(log: Log, last_stable_offset: int) -> CleanerLimit:
+    if last_stable_offset >= log.active_base_offset:
+        return CleanerLimit.ACTIVE_SEGMENT
+    is_open = any(first_offset <= last_stable_offset for first_offset, _, _ in islice(log.producer_state.open_transactions(), 1))
+    return CleanerLimit.OPEN_TRANSACTION if is_open else CleanerLimit.HIGH_WATERMARK
 
 
 def _is_overdue(log: Log, dirty: list[Segment], wall_ms: int) -> bool:

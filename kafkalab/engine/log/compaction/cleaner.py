@@ -26,6 +26,7 @@ from kafkalab.engine.log.compaction.cleaning_stats import CleaningStats
 from kafkalab.engine.log.compaction.offset_map import OffsetMap
 from kafkalab.engine.log.disk.storage import Storage
 from kafkalab.engine.log.partition.log import Log
+from kafkalab.engine.telemetry.outlines import CleanerFacts, CleanerState
 
 _log: Final = logging.getLogger(__name__)
 
@@ -55,6 +56,16 @@ class CleanerConfig:
         )
 
 
+@dataclass(slots=True)
+class CleaningRequest:
+    """A compaction that was asked for, whatever the dirty ratio is."""
+
+    is_open: bool = True
+    is_complete: bool = False
+    """False if it has ended early: the log was truncated, or cannot be compacted any more."""
+    records_dropped: int = 0
+
+
 class LogCleaner:
     """Compacts the logs with ``compact`` in their ``cleanup.policy``, from :meth:`start` to :meth:`stop`.
 
@@ -78,6 +89,10 @@ class LogCleaner:
         self.on_compacted: Callable[[Log, CleaningStats], None] | None = None
         """Called after each compaction with the new ``first_dirty_offset``, which must be written to the checkpoint."""
         self.on_uncleanable: Callable[[Log, str], None] | None = None
+        self.on_state_changed: Callable[[TopicPartition], None] = lambda tp: None
+        """Called when :meth:`facts` of a log may have changed although its records have not."""
+        self.requests: dict[TopicPartition, CleaningRequest] = {}
+        """The last request for each log."""
         self._logs = logs
         self._moving = moving
         self._clock = clock
@@ -88,6 +103,9 @@ class LogCleaner:
         self._seen_activity = -1
         self._cleaning: Cleaning | None = None
         self._steps: Iterator[int | SyncFiles] = iter(())
+        # Of the running compaction. It stops short of the target if the offset map is full.
+        self._request: CleaningRequest | None = None
+        self._target_offset = 0
         self._timer = Alarm(clock)
         self._began_ms = 0.0
         self._pace = CleanerPace()
@@ -127,6 +145,7 @@ class LogCleaner:
     def forget(self, tp: TopicPartition) -> None:
         """A log is about to be deleted or replaced."""
         self.uncleanable.pop(tp, None)
+        self.requests.pop(tp, None)
         self.interrupt(tp)
 
     def interrupt(self, tp: TopicPartition) -> None:
@@ -140,10 +159,48 @@ class LogCleaner:
         """The log that is being compacted now."""
         return None if self._cleaning is None else self._cleaning.log.topic_partition
 
+    def facts(self, log: Log) -> CleanerFacts | None:
+        """Where the compaction of a log stands; None if its policy has none.
+
+        :raises OSError: when a file cannot be read.
+        """
+        if not log.config.compacted:
+            return None
+        tp = log.topic_partition
+        found = log_to_clean(log, self._last_stable_offset(log) or 0, self._clock.wall_ms())
+        states = (
+            (not self.config.enabled, CleanerState.OFF),
+            (tp in self.uncleanable, CleanerState.FAILED),
+            (tp in self._moving, CleanerState.MOVING),
+            (self.is_cleaning == tp, CleanerState.RUNNING),
+            (found.is_due, CleanerState.DUE),
+        )
+        return CleanerFacts(
+            state=next((state for holds, state in states if holds), CleanerState.WAITING),
+            first_uncleanable_offset=found.first_uncleanable_offset,
+            limit=found.limit,
+            limit_ends_ms=found.limit_ends_ms,
+            clean_bytes=found.clean_bytes,
+            cleanable_bytes=found.cleanable_bytes,
+            min_dirty_ratio=log.config.min_cleanable_dirty_ratio,
+            is_overdue=found.is_overdue,
+            cause=self.uncleanable.get(tp, ""),
+        )
+
+    def request(self, log: Log) -> bool:
+        """Compact a log next, whatever its dirty ratio is; all other rules hold. False if they leave nothing to compact."""
+        if not self.config.enabled or self._requested_part(log) is None:
+            return False
+        self.requests[log.topic_partition] = CleaningRequest()
+        if self._cleaning is None:
+            self._timer.set(0.0, self._look_for_work)
+        return True
+
     # --- selection -------------------------------------------------------------------------------------
 
     def _look_for_work(self) -> None:
-        dirtiest = self._dirtiest() if self.config.enabled else None
+        requested = self._next_requested()
+        dirtiest = requested or (self._dirtiest() if self.config.enabled else None)
         if self.config.enabled:
             for log in [log for tp, log in self._logs.items() if self._may_touch(tp, log)]:
                 if dirtiest is None or log is not dirtiest.log:
@@ -161,13 +218,16 @@ class LogCleaner:
         self._cleaning = Cleaning(
             log,
             self._storage,
-            first_dirty_offset=dirtiest.first_dirty_offset,
+            first_dirty_offset=min(dirtiest.first_dirty_offset, dirtiest.first_uncleanable_offset),
             first_uncleanable_offset=dirtiest.first_uncleanable_offset,
             offset_map=OffsetMap(config.dedupe_buffer_bytes, config.load_factor),
             wall_ms=self._clock.wall_ms(),
             read_bytes=config.read_bytes,
         )
         self._steps = self._cleaning.steps()
+        self._request = None if requested is None else self.requests[log.topic_partition]
+        self._target_offset = dirtiest.first_uncleanable_offset
+        self.on_state_changed(log.topic_partition)
         self._run += 1
         self._began_ms = self._clock.now_ms()
         self._pace.begin(self._began_ms)
@@ -176,20 +236,35 @@ class LogCleaner:
     def _may_touch(self, tp: TopicPartition, log: Log) -> bool:
         return log.config.compacted and tp not in self.uncleanable and tp not in self._moving
 
+    def _candidate(self, log: Log) -> LogToClean | None:
+        if not self._may_touch(log.topic_partition, log) or (last_stable_offset := self._last_stable_offset(log)) is None:
+            return None
+        try:
+            return log_to_clean(log, last_stable_offset, self._clock.wall_ms())
+        except OSError as error:
+            self._disk_failed(log, error)
+            return None
+
+    def _requested_part(self, log: Log | None) -> LogToClean | None:
+        found = None if log is None else self._candidate(log)
+        return found if found is not None and found.has_segments else None
+
+    def _next_requested(self) -> LogToClean | None:
+        for tp, request in list(self.requests.items()):
+            if request.is_open:
+                if self.config.enabled and (found := self._requested_part(self._logs.get(tp))) is not None:
+                    return found
+                request.is_open = False
+        return None
+
     def _dirtiest(self) -> LogToClean | None:
         found: LogToClean | None = None
-        wall_ms = self._clock.wall_ms()
         for tp, log in self._logs.items():
-            if not self._may_touch(tp, log):
+            if (candidate := self._candidate(log)) is None:
                 continue
-            last_stable_offset = self._last_stable_offset(log)
-            if last_stable_offset is None:
-                continue
-            try:
-                candidate = log_to_clean(log, last_stable_offset, wall_ms)
-            except OSError as error:
-                self._disk_failed(log, error)
-                continue
+            if log.config.min_compaction_lag_ms or candidate.is_overdue:
+                # These depend on the time.
+                self.on_state_changed(tp)
             if candidate.is_due and (found is None or candidate.cleanable_ratio > found.cleanable_ratio):
                 found = candidate
         return found
@@ -264,6 +339,10 @@ class LogCleaner:
         log, stats = cleaning.log, cleaning.stats
         stats.duration_ms = self._clock.now_ms() - self._began_ms
         log.first_dirty_offset = cleaning.end_offset
+        if (request := self._request) is not None:
+            request.records_dropped += stats.records_dropped
+            request.is_complete = cleaning.end_offset >= self._target_offset
+            request.is_open = not request.is_complete
         self._cleaning = None
         if stats.records_without_key:
             _log.warning("%s: removed %d records without a key", log.topic_partition, stats.records_without_key)
@@ -275,13 +354,17 @@ class LogCleaner:
     def _finish(self) -> None:
         """The compaction was aborted or failed: look for work again after the backoff."""
         self._abort()
-        self._timer.set(self.config.backoff_ms, self._look_for_work)
+        is_asked = any(request.is_open for request in self.requests.values())
+        self._timer.set(0.0 if is_asked else self.config.backoff_ms, self._look_for_work)
 
     def _abort(self) -> None:
         self._run += 1
         cleaning, self._cleaning = self._cleaning, None
         self._steps = iter(())
         if cleaning is not None:
+            if self._request is not None:
+                self._request.is_open = False
+            self.on_state_changed(cleaning.log.topic_partition)
             # The next start removes the rest.
             with contextlib.suppress(OSError):
                 cleaning.discard()

@@ -133,6 +133,8 @@ class Cleaning:
         dirty = segments_between(self.log.inactive_segments(), start, end)
         transactions = CleanedTransactions()
         transactions.add_aborted(self.log.aborted_between(start, end))
+        # A compaction on request may have no dirty part, and still removes the tombstones that are past their delete horizon.
+        self._map.latest_offset = min(start, end) - 1
         for number, segment in enumerate(dirty):
             position = segment.index.lookup(start - segment.base_offset) if start > segment.base_offset else 0
             for chunk, batches, size_bytes in self._chunks(segment, position):

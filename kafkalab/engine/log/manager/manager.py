@@ -78,6 +78,7 @@ class LogManager:
         self.clean_shutdown_epoch = NO_BROKER_EPOCH
         """The broker epoch before a clean shutdown; -1 after any other."""
         self.producer_id_expiration_ms = PRODUCER_ID_EXPIRATION_MS
+        self._retention_check_interval_ms: float = RETENTION_CHECK_INTERVAL_MS
         self.on_segments_changed: Callable[[TopicPartition], None] | None = None
         """Called when retention or compaction changed the segments of a log."""
         self._clock = clock
@@ -154,6 +155,7 @@ class LogManager:
         :param activity: a number that changes as long as clients are served; the cleaner leaves them more time then.
         """
         self.producer_id_expiration_ms = producer_id_expiration_ms
+        self._retention_check_interval_ms = retention_check_interval_ms
         if cleaner is not None:
             self.cleaner.config = cleaner
 
@@ -162,7 +164,7 @@ class LogManager:
             return None if limit is None else log.last_stable_offset(limit)
 
         def delete_old(log: Log) -> None:
-            self._delete_old(log, high_watermark(log.topic_partition))
+            self.delete_old(log, high_watermark(log.topic_partition))
 
         self.cleaner.start(last_stable_offset=last_stable_offset, delete_old=delete_old, activity=activity)
 
@@ -403,10 +405,18 @@ class LogManager:
             if not log.config.compacted:
                 # The directory of a disk that failed is out of use already.
                 with contextlib.suppress(ApiError):
-                    removed += self._delete_old(log, high_watermark(tp))
+                    removed += self.delete_old(log, high_watermark(tp))
         return removed
 
-    def _delete_old(self, log: Log, high_watermark: int | None) -> int:
+    def check_interval_ms(self, log: Log) -> int:
+        """How often the broker looks for something to remove from a log."""
+        return self.cleaner.config.backoff_ms if log.config.compacted else int(self._retention_check_interval_ms)
+
+    def delete_old(self, log: Log, high_watermark: int | None) -> int:
+        """Delete the old segments of one log, and return their number.
+
+        :raises ApiError: KAFKA_STORAGE_ERROR when the disk fails.
+        """
         if high_watermark is None or log.log_dir in self.directories.failures:
             return 0
         return log.delete_old_segments(high_watermark, partial(self._segments_deleted, log))

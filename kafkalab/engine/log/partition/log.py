@@ -17,7 +17,7 @@ from kafkalab.engine.log.config import LONG_MAX
 from kafkalab.engine.log.disk.region import NO_REGIONS, FileRegion
 from kafkalab.engine.log.partition.log_files import LogFiles
 from kafkalab.engine.log.partition.retention import Cause, expired_segments
-from kafkalab.engine.log.partition.rolling import must_roll
+from kafkalab.engine.log.partition.rolling import must_roll, rolls_after_ms
 from kafkalab.engine.log.partition.validator import TrailingBytes, check_client_batch, check_leader_batches, prepare_client_batch
 from kafkalab.engine.log.segments.segment import RELATIVE_OFFSET_MAX, Segment, SegmentInfo
 from kafkalab.engine.log.segments.segments import TimestampOffset
@@ -66,6 +66,12 @@ class Log(LogFiles):
     def starts_inside_segment(self) -> bool:
         """The log starts after its first segment does, so the file names do not tell the log start offset."""
         return self.log_start_offset > self._segments[0].base_offset
+
+    @property
+    def rolls_after_ms(self) -> int:
+        """A record with a later timestamp goes into a new segment; -1 while the active one is empty."""
+        active = self._segments.active
+        return min(LONG_MAX, rolls_after_ms(active, self.config, self.topic_partition)) if active.size else -1
 
     def segments(self) -> list[SegmentInfo]:
         return [segment.info() for segment in self._segments]
@@ -311,6 +317,17 @@ class Log(LogFiles):
         end_offset = self.log_end_offset
         if from_offset < end_offset:
             yield from self._segments.batches(from_offset, self.log_start_offset, end_offset)
+
+    def find(self, offset: int) -> tuple[Segment, int] | None:
+        """The segment and the position of the first batch that ends at or after an offset, for a look from outside.
+
+        :raises OSError: when the disk fails. Unlike a failed fetch, that does not take the log offline.
+        """
+        return self._segments.find(offset)
+
+    def newest_aborted(self, count: int) -> list[AbortedTransaction]:
+        """The last aborted transactions that have not ended before the log start offset."""
+        return [one for one in self._segments.newest_aborted(count) if one.last_offset >= self.log_start_offset]
 
     def offset_for_timestamp(self, timestamp: int) -> TimestampOffset | None:
         """The first record with at least this timestamp."""

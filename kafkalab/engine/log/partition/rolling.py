@@ -14,12 +14,14 @@ def must_roll(segment: Segment, config: LogConfig, tp: TopicPartition, size: int
 
     As in Kafka the age is measured between records; without timestamps it is that of the segment.
     """
-    first_timestamp = segment.first_timestamp
-    age_ms = max_timestamp - first_timestamp if first_timestamp >= 0 else now_ms - segment.created_ms
-    age_max_ms = config.max_segment_ms
-    if config.segment_jitter_ms:
-        age_max_ms -= _jitter_ms(segment, config, tp)
-    return segment.size + size > config.segment_bytes or age_ms > age_max_ms or segment.index_is_full(config.segment_index_bytes)
+    is_old = (max_timestamp if segment.first_timestamp >= 0 else now_ms) > rolls_after_ms(segment, config, tp)
+    return segment.size + size > config.segment_bytes or is_old or segment.index_is_full(config.segment_index_bytes)
+
+
+def rolls_after_ms(segment: Segment, config: LogConfig, tp: TopicPartition) -> int:
+    """The time after which a segment that is not empty is too old for another batch."""
+    due_ms = (segment.first_timestamp if segment.first_timestamp >= 0 else segment.created_ms) + config.max_segment_ms
+    return due_ms - _jitter_ms(segment, config, tp) if config.segment_jitter_ms else due_ms
 
 
 def _jitter_ms(segment: Segment, config: LogConfig, tp: TopicPartition) -> int:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import struct
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from crc32c import crc32c
@@ -67,6 +67,12 @@ class ProducerState:
     def oldest_open_producer(self) -> int:
         """The producer id of the oldest open transaction, which holds back the last stable offset; -1 without one."""
         return next(iter(self._open.values()), -1)
+
+    def open_transactions(self) -> Iterator[tuple[int, int, int]]:
+        """The first offset, the offset after the last record and the producer id of each open transaction, oldest first."""
+        for first_offset, producer_id in self._open.items():
+            batches = self.entries[producer_id].batches
+            yield first_offset, (batches[-1].last_offset if batches else first_offset) + 1, producer_id
 
     def check(self, header: BatchHeader, where: object) -> BatchMetadata | None:
         """Check the sequence number of a client's batch. Returns the earlier batch if it is a duplicate.

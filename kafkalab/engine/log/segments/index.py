@@ -62,6 +62,10 @@ class OffsetIndex:
         at = bisect_right(self._offsets, relative_offset) - 1
         return (self._offsets[at], self._positions[at]) if at >= 0 else (-1, 0)
 
+    def number_of(self, relative_offset: int) -> int:
+        """How many entries come before that of an offset."""
+        return bisect_left(self._offsets, relative_offset)
+
     def floor_entry(self, position: int) -> tuple[int, int]:
         """The last entry with a batch that begins at or before ``position``: its offset and position; (-1, 0) without one."""
         at = bisect_right(self._positions, position) - 1

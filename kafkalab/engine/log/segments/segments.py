@@ -121,6 +121,25 @@ class LogSegments(list[Segment]):
                 break
         return found
 
+    def newest_aborted(self, count: int) -> list[AbortedTransaction]:
+        """The last aborted transactions, in the order of their markers."""
+        found: list[AbortedTransaction] = []
+        for segment in reversed(self):
+            found[:0] = segment.transactions.entries[len(found) - count :]
+            if len(found) == count:
+                break
+        return found
+
+    def find(self, offset: int) -> tuple[Segment, int] | None:
+        """The segment and the position of the first batch that ends at or after an offset."""
+        first = self.number_of(offset)
+        self.use_indexes(self[first])
+        for segment in self[first:]:
+            position = segment.locate(offset) if offset > segment.base_offset else 0
+            if position < segment.size:
+                return segment, position
+        return None
+
     def aborted_among(self, offset: int, size: int, log_end_offset: int) -> list[AbortedTransaction]:
         """The aborted transactions in ``size`` bytes that were read at ``offset``, and possibly a few others."""
         number = self.number_of(offset)

@@ -21,7 +21,20 @@ _NO_PAGE: Final = {
     CLIENTS: translatable("Brokers do not tell a client about other clients. The members of consumer groups are under Groups."),
     REQUESTS: translatable("Only a broker sees the requests of clients. Connect your client to a cluster that KafkaLab runs."),
 }
-_NEED_NODES: Final = ("node.", "link.", "disk.", "clock.", "quorum.", "broker.", "cluster.restart_down", "requests.", "rules.", "findings.")
+_NEED_NODES: Final = (
+    "node.",
+    "link.",
+    "log.roll",
+    "log.clean",
+    "disk.",
+    "clock.",
+    "quorum.",
+    "broker.",
+    "cluster.restart_down",
+    "requests.",
+    "rules.",
+    "findings.",
+)
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
 """The beginnings of the names of actions. Features refuse their own changes, and the host refuses every command."""
 

@@ -8,6 +8,7 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.topics.cleaning import add_cleaning_actions
 from kafkalab.ui.features.topics.facts import replica_table
 from kafkalab.ui.features.topics.heading import all_topics_heading, diagnose, topic_heading
 from kafkalab.ui.features.topics.leaders import add_leader_actions
@@ -158,6 +159,7 @@ class _TopicActions:
             on = TOPIC_KINDS if destroys else [LinkKind.TOPIC]
             commands = [command, "move_replicas"] if name == "plan" else [command]
             add_change(context, Action(f"topics.{name}", text, run, on=on, commands=commands, why_not=why_not, destroys=destroys))
+        add_cleaning_actions(context, self._why_no_topic)
 
     def _why_no_topic(self) -> str:
         link, topics = self._context.selection.link, self._context.cluster.topics

@@ -24,8 +24,9 @@ FAULTS = "kill stop restart pause resume power_loss fill_disk break_disk heal_di
 RULES = "add_rule break_client switch_rule remove_rule clear_rules release fail_held"
 KEEP_ALL_DATA = (
     "set_rack add_broker add_controller remove_controller create_topic add_partitions add_acl"
-    " reassign move_replicas propose_plan throttle_moves cancel_moves"
+    " reassign move_replicas propose_plan throttle_moves cancel_moves roll_log"
 )
+KEEP_WHAT_SETTINGS_KEEP = "clean_log"
 
 
 def type_order(live: LiveWindow, order: str) -> None:
@@ -59,7 +60,8 @@ def see_segments(live: LiveWindow, topic: str) -> None:
 
 
 def test_every_command_has_a_question_or_is_known_to_need_none(live: LiveWindow) -> None:
-    assert {name for name in COMMANDS if name not in live.context.questions} == {*FAULTS.split(), *RULES.split(), *KEEP_ALL_DATA.split()}
+    need_none = f"{FAULTS} {RULES} {KEEP_ALL_DATA} {KEEP_WHAT_SETTINGS_KEEP}".split()
+    assert {name for name in COMMANDS if name not in live.context.questions} == set(need_none)
 
 
 def test_shorter_retention_asks_for_the_name_and_can_be_undone(live: LiveWindow) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from types import SimpleNamespace
-from typing import cast
+from typing import Any, cast
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.config import LogConfig
@@ -27,12 +27,16 @@ from kafkalab.engine.telemetry.levels import (
 from tests.support.fakes.manual_clock import ManualClock
 from tests.unit.engine.replica.world import World
 
+LOGS: Any = SimpleNamespace(cleaner=SimpleNamespace(facts=lambda log: None), check_interval_ms=lambda log: 0)
+
 
 class FakeLog:
     """As much of a log as is told."""
 
     topic_partition = TopicPartition("t", 0)
     log_start_offset = 0
+    latest_epoch = rolls_after_ms = -1
+    leader_epochs = ()
     producer_state = SimpleNamespace(last_stable_offset=lambda high_watermark: high_watermark, oldest_open_producer=-1)
 
     def __init__(self, bases: list[int], end: int, first_dirty_offset: int | None = None) -> None:
@@ -46,6 +50,9 @@ class FakeLog:
 
     def last_stable_offset(self, high_watermark: int) -> int:
         return self.producer_state.last_stable_offset(high_watermark)
+
+    def newest_aborted(self, count: int) -> list[object]:
+        return []
 
     def segments(self) -> list[SegmentInfo]:
         return list(self._segments)
@@ -108,7 +115,7 @@ def test_all_nodes_are_sampled_at_the_same_times() -> None:
     heard = Heard(clock)
     for node_id, marked_ms in ((1, 0.1), (2, 120.0), (3, 249.0)):
         clock.advance(marked_ms - clock.now_ms())
-        ReplicaLevels(node_id=node_id, clock=clock, sink=heard).mark(cast(HostedPartition, FakePartition()))
+        ReplicaLevels(node_id=node_id, clock=clock, sink=heard, logs=LOGS).mark(cast(HostedPartition, FakePartition()))
         clock.advance(LEVEL_INTERVAL_MS)
     assert heard.offsets == [(50.0, 7), (150.0, 7), (250.0, 7)]
     clock.advance(SEGMENTS_INTERVAL_MS)
@@ -118,7 +125,7 @@ def test_all_nodes_are_sampled_at_the_same_times() -> None:
 def test_segments_and_offsets_are_sampled_at_the_same_time() -> None:
     clock = ManualClock()
     heard = Heard(clock)
-    levels = ReplicaLevels(node_id=1, clock=clock, sink=heard)
+    levels = ReplicaLevels(node_id=1, clock=clock, sink=heard, logs=LOGS)
     partition = FakePartition()
     levels.mark(cast(HostedPartition, partition))
     clock.advance(SEGMENTS_INTERVAL_MS - 1)

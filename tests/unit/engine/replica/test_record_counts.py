@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
 from pathlib import Path
+from random import Random
 
 import pytest
 
 from kafkalab.engine.replica import record_counts
 from kafkalab.engine.replica.levels import segments_level
-from kafkalab.engine.replica.record_counts import RecordCounts
+from kafkalab.engine.replica.record_counts import RecordCounts, Remains
 from tests.unit.engine.log.compaction.test_cleaner import House
 
 
@@ -45,4 +47,37 @@ def test_a_large_log_is_counted_over_several_samples(tmp_path: Path, monkeypatch
     write(house, 300, 100)
     house.clean()
     assert [held(house, counts) for _ in range(4)] == [-1, -1, 100, 100]
+    house.manager.close(1)
+
+
+def remains(house: House) -> Remains:
+    counts = RecordCounts()
+    counts.empty_offsets(house.log)
+    return counts.remains(house.log.topic_partition)
+
+
+@pytest.mark.parametrize("holes_max", [256, 12])
+def test_the_holes_are_the_offsets_without_a_record(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, holes_max: int) -> None:
+    monkeypatch.setattr(record_counts, "HOLES_TOLD_MAX", holes_max)
+    house, rng = House(tmp_path, segment_bytes=600), Random(1)
+    for _ in range(60):
+        house.put(*[(f"k{rng.randrange(60)}", "v") for _ in range(rng.randint(1, 5))], codec=rng.choice([0, 1]))
+    house.clean()
+    found = remains(house)
+    assert 0 < len(found.holes) <= holes_max and (found.holes_from > 0) == (holes_max == 12)
+    assert all(before[1] < after[0] for before, after in pairwise(found.holes))
+    empty = set(range(found.holes_from, house.log.log_end_offset)) - {offset for offset, _, _ in house.pairs()}
+    assert [offset for first, end in found.holes for offset in range(first, end)] == sorted(empty)
+    house.manager.close(1)
+
+
+def test_the_delete_horizon_is_reported_while_a_tombstone_is_left(tmp_path: Path) -> None:
+    house = House(tmp_path, delete_retention_ms=5_000)
+    house.put(("a", None), ("b", "1"))
+    house.clean()
+    assert remains(house).delete_horizon_ms == house.clock.wall_ms() + 5_000
+    house.clock.advance(5_000)
+    write(house, 20, 20)
+    house.clean()
+    assert remains(house) == Remains(holes=((0, 1),))
     house.manager.close(1)

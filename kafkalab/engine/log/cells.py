@@ -1,0 +1,179 @@
+"""The records of a few offsets of one replica, each with the newer record that replaces it in a compacted topic."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Final, Literal, NamedTuple
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.log.pieces import LogPiece
+from kafkalab.engine.record.batch import NO_SEQUENCE, SEQUENCE_MAX, BatchHeader, Record, iter_headers, records_of, records_payload
+from kafkalab.engine.record.control import ControlType, decode_key
+from kafkalab.engine.record.keys import iter_stretches
+
+CELLS_MAX: Final = 256
+KEY_BYTES_MAX: Final = 64
+VALUE_BYTES_MAX: Final = 256
+PIECE_BYTES: Final = 128 * 1024
+"""A node serves no request while it reads a piece."""
+READ_BYTES_MAX: Final = 8 * 1024 * 1024
+"""For the cells, and again for the search after them; counted after decompression."""
+SEARCHED_RECORDS_MAX: Final = 50_000
+_RECORDS_PER_HEADER: Final = 4
+
+Standing = Literal["plain", "committed", "open", "aborted", "commit", "abort"]
+"""Outside a transaction; in one that is committed, open or aborted; or the marker that ends one."""
+
+
+class Cell(NamedTuple):
+    """One record. Of a long key or value it has the beginning."""
+
+    offset: int
+    timestamp: int
+    key: bytes | None
+    value: bytes | None
+    key_bytes: int = -1  # the whole size; -1: null
+    value_bytes: int = -1
+    leader_epoch: int = -1
+    producer_id: int = -1
+    producer_epoch: int = -1
+    sequence: int = NO_SEQUENCE
+    batch_offset: int = -1  # the base offset of its batch
+    standing: Standing = "plain"
+    replaced_by: int = -1  # in a compacted topic, the next committed record of its key
+
+    @property
+    def is_marker(self) -> bool:
+        """Whether it ends a transaction."""
+        return self.standing in ("commit", "abort")
+
+    @property
+    def is_tombstone(self) -> bool:
+        """Whether it has a key and no value."""
+        return self.key is not None and self.value is None
+
+
+class Cells(NamedTuple):
+    """The records from ``first_offset`` up to ``end_offset``. An offset between them without a cell is a hole."""
+
+    cells: tuple[Cell, ...]
+    first_offset: int
+    end_offset: int
+    is_search_cut: bool = False  # a cell without ``replaced_by`` may have a newer record further on
+
+
+def read_cells(read: Callable[[int], LogPiece], first_offset: int, end_offset: int) -> Cells:
+    """The records of a range, as far as the log has it and the limits allow.
+
+    :param read: returns the piece at an offset.
+    :raises ApiError: when a batch in the range is corrupt.
+    """
+    piece = read(first_offset)
+    first_offset = max(first_offset, piece.log_start_offset)
+    end_offset = max(first_offset, min(end_offset, first_offset + CELLS_MAX, piece.log_end_offset))
+    if first_offset == end_offset:
+        return Cells((), first_offset, end_offset)
+    cells: list[Cell] = []
+    search = _Replacements()
+    bytes_left = READ_BYTES_MAX
+    for part, at, header in _batches(read, piece, end_offset):
+        if bytes_left <= 0:
+            end_offset = header.base_offset
+            break
+        standing = _standing(part, header)
+        for record in records_of(part.data, at, header):
+            bytes_left -= len(record.key or b"") + len(record.value or b"")
+            if record.offset >= end_offset:
+                break
+            if record.offset >= first_offset:
+                cells.append(_cell(record, header, standing))
+                if piece.is_compacted and record.key is not None and not header.is_control and standing != "aborted":
+                    search.add(record.key, record.offset)
+    is_cut = not search.run(_batches(read, piece, piece.high_watermark))
+    return Cells(tuple(cell._replace(replaced_by=search.found.get(cell.offset, -1)) for cell in cells), first_offset, end_offset, is_cut)
+
+
+def _batches(read: Callable[[int], LogPiece], piece: LogPiece, end_offset: int) -> Iterator[tuple[LogPiece, int, BatchHeader]]:
+    """The batches that begin before an offset, from a piece on."""
+    next_offset = -1
+    while True:
+        before = next_offset
+        for at, header in iter_headers(piece.data):
+            if header.base_offset >= end_offset:
+                return
+            # The offsets of a damaged file may go back.
+            if header.next_offset > next_offset:
+                next_offset = header.next_offset
+                yield piece, at, header
+        if next_offset == before or next_offset >= end_offset:
+            return
+        piece = read(next_offset)
+
+
+def _standing(piece: LogPiece, header: BatchHeader) -> Standing:
+    if not header.is_transactional:
+        return "plain"
+    producer_id, offset = header.producer_id, header.base_offset
+    if any(one.producer_id == producer_id and one.first_offset <= offset <= one.last_offset for one in piece.aborted):
+        return "aborted"
+    return "open" if any(one == producer_id and first <= offset for one, first in piece.open_since) else "committed"
+
+
+def _cell(record: Record, header: BatchHeader, standing: Standing) -> Cell:
+    key, value = record.key, record.value
+    if header.is_control:
+        standing = "abort" if decode_key(key) is ControlType.ABORT else "commit"
+    has_sequence = header.base_sequence != NO_SEQUENCE
+    return Cell(
+        offset=record.offset,
+        timestamp=record.timestamp,
+        key=key and key[:KEY_BYTES_MAX],
+        value=value and value[:VALUE_BYTES_MAX],
+        key_bytes=-1 if key is None else len(key),
+        value_bytes=-1 if value is None else len(value),
+        leader_epoch=header.partition_leader_epoch,
+        producer_id=header.producer_id,
+        producer_epoch=header.producer_epoch,
+        sequence=(header.base_sequence + record.offset - header.base_offset) & SEQUENCE_MAX if has_sequence else NO_SEQUENCE,
+        batch_offset=header.base_offset,
+        standing=standing,
+    )
+
+
+class _Replacements:
+    """Finds the next record of the same key for each of some records. As for the cleaner, only committed records count."""
+
+    def __init__(self) -> None:
+        self.found: dict[int, int] = {}
+        self._waiting: dict[bytes | None, list[int]] = {}
+
+    def add(self, key: bytes, offset: int) -> None:
+        self._waiting.setdefault(key, []).append(offset)
+
+    def run(self, batches: Iterator[tuple[LogPiece, int, BatchHeader]]) -> bool:
+        """False if a limit or a corrupt batch has ended the search."""
+        records_left, bytes_left = SEARCHED_RECORDS_MAX, READ_BYTES_MAX
+        try:
+            while self._waiting and (batch := next(batches, None)) is not None:
+                if records_left <= 0 or bytes_left <= 0:
+                    return False
+                piece, at, header = batch
+                records_left -= header.record_count + _RECORDS_PER_HEADER
+                bytes_left -= header.size_bytes
+                if header.record_count and not header.is_control and _standing(piece, header) in ("plain", "committed"):
+                    payload = bytes(records_payload(piece.data, at, header))
+                    bytes_left -= max(0, len(payload) - header.size_bytes)
+                    self._search(payload, header)
+        except ApiError:
+            return False
+        return True
+
+    def _search(self, payload: bytes, header: BatchHeader) -> None:
+        waiting = self._waiting
+        for stretch in iter_stretches(payload, header.record_count):
+            for key, delta in zip(stretch.keys, stretch.offset_deltas, strict=True):
+                if (offsets := waiting.get(key)) is not None:
+                    while offsets and offsets[0] < header.base_offset + delta:
+                        self.found[offsets.pop(0)] = header.base_offset + delta
+                    if not offsets:
+                        del waiting[key]

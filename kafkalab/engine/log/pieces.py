@@ -1,0 +1,67 @@
+"""Small pieces of a replica's log for a look from outside. The node only copies bytes; the caller decodes them in its own thread."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from kafkalab.engine.log.disk.region import NO_REGIONS
+from kafkalab.engine.log.segments.txn_index import AbortedTransaction
+from kafkalab.engine.record.batch import iter_headers
+
+if TYPE_CHECKING:
+    from kafkalab.engine.log.partition.log import Log
+
+
+class IndexEntry(NamedTuple):
+    """An entry of a segment's offset index."""
+
+    number: int
+    relative_offset: int
+    position: int
+
+
+class BatchPlace(NamedTuple):
+    """Where a batch is stored, and how a search for an offset gets there."""
+
+    path: str  # of the segment's .log file
+    base_offset: int  # of the segment
+    position: int
+    index_entry: IndexEntry | None  # None: the search begins at the start of the segment
+    is_active: bool  # the index is in memory; its file is written when the segment rolls
+
+
+class LogPiece(NamedTuple):
+    """Whole batches of one segment, and what is needed to understand them."""
+
+    log_start_offset: int
+    log_end_offset: int
+    high_watermark: int
+    is_compacted: bool
+    data: bytes = b""  # empty if no batch ends at or after the offset
+    place: BatchPlace | None = None  # of the first batch
+    aborted: tuple[AbortedTransaction, ...] = ()
+    open_since: tuple[tuple[int, int], ...] = ()  # (producer id, first offset) of open transactions
+
+
+def read_piece(log: Log, high_watermark: int, offset: int, max_bytes: int) -> LogPiece:
+    """The first batch that ends at or after an offset, and those after it that fit into ``max_bytes``.
+
+    :raises OSError: when the disk fails.
+    :raises ApiError: CORRUPT_MESSAGE where the segment has no valid batch.
+    """
+    piece = LogPiece(log.log_start_offset, log.log_end_offset, high_watermark, log.config.compacted)
+    offset = max(offset, log.log_start_offset)
+    if offset >= log.log_end_offset or (found := log.find(offset)) is None:
+        return piece
+    segment, position = found
+    data = segment.read(position, segment.size, max_bytes, True, NO_REGIONS)
+    assert isinstance(data, bytes), "there are no regions"
+    end_offset = max((header.next_offset for _, header in iter_headers(data)), default=offset)
+    relative_offset, indexed_position = segment.index.entry_before(offset - segment.base_offset)
+    entry = None if relative_offset < 0 else IndexEntry(segment.index.number_of(relative_offset), relative_offset, indexed_position)
+    return piece._replace(
+        data=data,
+        place=BatchPlace(str(segment.path(".log")), segment.base_offset, position, entry, segment.base_offset == log.active_base_offset),
+        aborted=tuple(log.aborted_between(offset, end_offset)),
+        open_since=tuple((producer_id, first) for first, _, producer_id in log.producer_state.open_transactions()),
+    )

@@ -1,0 +1,93 @@
+"""Reports the outline of each replica's log when it has changed."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from itertools import islice
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.telemetry.outlines import (
+    EPOCHS_TOLD_MAX,
+    NO_OUTLINE,
+    TRANSACTIONS_TOLD_MAX,
+    EpochStart,
+    OutlineKey,
+    OutlineLevel,
+    TransactionRange,
+    Truncation,
+)
+
+if TYPE_CHECKING:
+    from kafkalab.engine.common.ids import TopicPartition
+    from kafkalab.engine.log.manager.manager import LogManager
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.replica.record_counts import Remains
+    from kafkalab.engine.telemetry.hub import TelemetrySink
+
+
+class ReplicaOutlines:
+    """Keeps the outline that was reported last of each replica."""
+
+    def __init__(self, node_id: int, sink: TelemetrySink, logs: LogManager) -> None:
+        self._node_id = node_id
+        self._sink = sink
+        self._logs = logs
+        self._told: dict[TopicPartition, OutlineLevel] = {}
+        self._truncations: dict[TopicPartition, Truncation] = {}
+
+    def truncated(self, log: Log, from_offset: int, wall_ms: float) -> None:
+        """A follower has cut its log back from an offset."""
+        tp, to_offset = log.topic_partition, log.log_end_offset
+        if to_offset >= from_offset:
+            return
+        # A follower may need several responses to find the last common epoch.
+        if (last := self._truncations.get(tp)) is not None and last.first_offset == from_offset:
+            from_offset = last.end_offset
+        self._truncations[tp] = Truncation(to_offset, from_offset, wall_ms)
+
+    def tell_epochs(self, log: Log) -> None:
+        """Report a new epoch or a truncation. This comes before the offsets: new offsets with old epochs look like a divergence."""
+        tp = log.topic_partition
+        told, truncation = self._told.get(tp, NO_OUTLINE), self._truncations.get(tp)
+        if log.latest_epoch != (told.epochs[-1].epoch if told.epochs else -1) or truncation is not told.truncation:
+            self._tell(tp, told._replace(epochs=_epochs(log), truncation=truncation))
+
+    def tell(self, log: Log, remains: Remains) -> None:
+        """Report the whole outline."""
+        # The next fetch or compaction meets the same fault of the disk, and reports it.
+        with suppress(OSError, ApiError):
+            outline = OutlineLevel(
+                epochs=_epochs(log),
+                transactions=_transactions(log),
+                holes=remains.holes,
+                holes_from=remains.holes_from,
+                truncation=self._truncations.get(log.topic_partition),
+                cleaner=self._logs.cleaner.facts(log),
+                delete_horizon_ms=remains.delete_horizon_ms,
+                rolls_after_ms=log.rolls_after_ms,
+                check_interval_ms=self._logs.check_interval_ms(log),
+            )
+            self._tell(log.topic_partition, outline)
+
+    def forget(self, tp: TopicPartition) -> None:
+        """The replica is deleted or offline."""
+        self._told.pop(tp, None)
+        self._truncations.pop(tp, None)
+        self._sink.level(OutlineKey(self._node_id, *tp), None)
+
+    def _tell(self, tp: TopicPartition, outline: OutlineLevel) -> None:
+        if outline != self._told.get(tp):
+            self._told[tp] = outline
+            self._sink.level(OutlineKey(self._node_id, *tp), outline)
+
+
+def _epochs(log: Log) -> tuple[EpochStart, ...]:
+    return tuple(map(EpochStart._make, log.leader_epochs[-EPOCHS_TOLD_MAX:]))
+
+
+def _transactions(log: Log) -> tuple[TransactionRange, ...]:
+    ranges = [TransactionRange(*one, False) for one in islice(log.producer_state.open_transactions(), TRANSACTIONS_TOLD_MAX)]
+    for one in log.newest_aborted(TRANSACTIONS_TOLD_MAX):
+        ranges.append(TransactionRange(one.first_offset, one.last_offset + 1, one.producer_id, True))
+    return tuple(sorted(ranges))

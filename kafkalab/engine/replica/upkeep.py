@@ -1,0 +1,94 @@
+"""What the cluster's host asks of one replica outside Kafka's protocol: to roll, to clean, and to show a piece of its log."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.compaction.cleaner import CleaningRequest
+from kafkalab.engine.log.pieces import LogPiece, read_piece
+from kafkalab.engine.telemetry.wording.cleaner import why_limited, why_stopped
+from kafkalab.engine.telemetry.wording.voice import Voice
+
+if TYPE_CHECKING:
+    from kafkalab.engine.common.time import Clock
+    from kafkalab.engine.log.manager.manager import LogManager
+    from kafkalab.engine.replica.partition import HostedPartition
+
+
+class UpkeepRefused(Exception):
+    """There is nothing to do, or it must not be done; the message says why."""
+
+
+class _ErrorVoice(Voice):
+    """Its sentences keep their templates, so that the window can translate them."""
+
+    def tr(self, text: str) -> str:
+        return translatable(text)
+
+
+_SAY: Final = _ErrorVoice()
+
+
+class ReplicaUpkeep:
+    """Each method raises ``ApiError`` or ``OSError`` when the disk fails."""
+
+    def __init__(self, partition: HostedPartition, logs: LogManager, clock: Clock) -> None:
+        self._partition = partition
+        self._log = partition.log
+        self._logs = logs
+        self._clock = clock
+
+    def ends(self) -> tuple[int, int]:
+        """The log end offset and the high watermark."""
+        return self._log.log_end_offset, self._partition.high_watermark
+
+    def read(self, offset: int, max_bytes: int) -> LogPiece:
+        """The batches at an offset, also above the high watermark."""
+        return read_piece(self._log, self._partition.high_watermark, offset, max_bytes)
+
+    def roll(self) -> None:
+        """Begin a new segment.
+
+        :raises UpkeepRefused: when the active one is empty.
+        """
+        segments = self._log.segment_count
+        self._log.roll()
+        if self._log.segment_count == segments:
+            raise UpkeepRefused(translatable("The active segment is empty."))
+        self._partition.host.mark_changed(self._partition)
+
+    def clean(self) -> bool:
+        """Delete the segments that have expired, and ask for a compaction. Returns whether one follows.
+
+        :raises UpkeepRefused: when neither has anything to do.
+        """
+        log, cleaner = self._log, self._logs.cleaner
+        # As in the cleaner's own round: retention would abort a running compaction.
+        is_free = cleaner.is_cleaning != log.topic_partition
+        has_deleted = is_free and self._logs.delete_old(log, self._partition.high_watermark) > 0
+        if (follows := cleaner.request(log)) or has_deleted:
+            return follows
+        raise UpkeepRefused(self._why_not_compacted())
+
+    def cleaning(self) -> CleaningRequest:
+        """How far the compaction is that :meth:`clean` has asked for.
+
+        :raises UpkeepRefused: when it has ended early.
+        """
+        request = self._logs.cleaner.requests.get(self._log.topic_partition)
+        if request is not None and (request.is_open or request.is_complete):
+            return replace(request)
+        facts = self._logs.cleaner.facts(self._log)
+        why = "" if facts is None else why_stopped(facts, _SAY)
+        raise UpkeepRefused(why or translatable("The log has changed during the compaction. Try again."))
+
+    def _why_not_compacted(self) -> str:
+        if (facts := self._logs.cleaner.facts(self._log)) is None:
+            return translatable("The topic is not compacted (cleanup.policy), and retention has no segment to delete.")
+        if why := why_stopped(facts, _SAY) or why_limited(facts, self._clock.wall_ms(), _SAY):
+            return why
+        if self._log.log_end_offset == self._log.log_start_offset:
+            return translatable("The log is empty.")
+        return translatable("All records are in the active segment, which is never cleaned. Roll the log first.")

@@ -1,0 +1,36 @@
+"""The actions *Roll now* and *Clean now*. They act on the selected partition, or else on the whole topic."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.entities import Replica
+from kafkalab.ui.shell.changes.actions import add_change
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+
+def add_cleaning_actions(context: WindowContext, why_no_topic: Callable[[], str]) -> None:
+    """Add both actions. What only the broker knows, such as why nothing can be cleaned, is the command's refusal."""
+
+    def partition() -> int | None:
+        link = context.selection.link
+        return link.topic_partition.partition if link is not None and link.topic_partition and link.name == context.topic else None
+
+    def running_replicas() -> list[Replica]:
+        chosen, nodes = partition(), context.cluster.nodes
+        partitions = [one for number, one in context.cluster.topics[context.topic].partitions.items() if chosen in (None, number)]
+        replicas = [replica for one in partitions for replica in one.replicas.values()]
+        return [replica for replica in replicas if replica.node_id in nodes and not nodes[replica.node_id].is_down]
+
+    def why_not() -> str:
+        return why_no_topic() or ("" if running_replicas() else tr("No broker with a replica is running."))
+
+    def run(command: str) -> None:
+        context.gateway.do(call(command, context.topic, partition()))
+
+    for name, text, command in (("roll", tr("Roll now"), "roll_log"), ("clean", tr("Clean now"), "clean_log")):
+        add_change(context, Action(f"log.{name}", text, partial(run, command), on=TOPIC_KINDS, commands=[command], why_not=why_not))

@@ -1,0 +1,115 @@
+"""The cleaner's verdict on a log, and compaction on request, which ignores the dirty ratio and nothing else."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from kafkalab.engine.log.compaction.cleaner import CleaningRequest
+from kafkalab.engine.log.compaction.offset_map import ENTRY_BYTES
+from kafkalab.engine.record.control import ControlType
+from kafkalab.engine.telemetry.outlines import CleanerFacts, CleanerLimit, CleanerState
+from tests.unit.engine.log.compaction.test_cleaner import TP, House, house
+
+__all__ = ["house"]
+
+
+def facts(house: House) -> CleanerFacts:
+    found = house.manager.cleaner.facts(house.log)
+    assert found is not None
+    return found
+
+
+def clean_now(house: House) -> CleaningRequest | None:
+    """None if it is refused. Less time passes than the cleaner's backoff."""
+    if not house.manager.cleaner.request(house.log):
+        return None
+    house.clock.advance(100)
+    return house.manager.cleaner.requests[TP]
+
+
+def offsets(house: House) -> list[int]:
+    return [offset for offset, _, _ in house.pairs()]
+
+
+def test_a_request_ignores_the_ratio_and_spares_the_active_segment(house: House) -> None:
+    house.configure(min_cleanable_dirty_ratio=1.0)
+    house.put(("a", "1"), ("a", "2"))
+    assert (facts(house).limit, facts(house).cleanable_bytes, clean_now(house)) == (CleanerLimit.ACTIVE_SEGMENT, 0, None)
+    house.clean()
+    house.put(("a", "3"), ("a", "4"))
+    assert (facts(house).state, facts(house).cleanable_bytes) == (CleanerState.WAITING, house.log.segments()[0].size_bytes)
+    assert clean_now(house) == CleaningRequest(is_open=False, is_complete=True, records_dropped=1)
+    assert offsets(house) == [1, 2, 3]
+
+
+def test_the_verdict_is_due_exactly_when_the_next_look_compacts(house: House) -> None:
+    seen = set()
+    for number in range(12):
+        house.put((f"k{number}", "v"))
+        house.log.roll()
+        before, state = house.log.first_dirty_offset, facts(house).state
+        house.clock.advance(1000)
+        assert (house.log.first_dirty_offset != before) == (state is CleanerState.DUE)
+        seen.add(state)
+    assert seen == {CleanerState.DUE, CleanerState.WAITING}
+
+
+def test_a_request_spares_uncommitted_records_and_open_transactions(house: House) -> None:
+    house.put(("a", "1"), ("a", "2"))
+    house.log.roll()
+    house.put(("a", "3"), producer_id=7, producer_epoch=0, base_sequence=0, transactional=True)
+    house.put(("a", "4"))
+    house.log.roll()
+    house.high_watermark = 1
+    assert (facts(house).limit, clean_now(house)) == (CleanerLimit.HIGH_WATERMARK, None)
+    house.high_watermark = 4
+    assert (facts(house).limit, facts(house).first_uncleanable_offset) == (CleanerLimit.OPEN_TRANSACTION, 2)
+    assert clean_now(house) and offsets(house) == [1, 2, 3]
+    house.marker(ControlType.COMMIT, 7)
+    house.high_watermark = 5
+    assert clean_now(house) and offsets(house) == [3]
+
+
+def test_a_request_spares_young_records(house: House) -> None:
+    house.configure(min_compaction_lag_ms=5_000, min_cleanable_dirty_ratio=1.0)
+    house.put(("a", "1"), ("a", "2"))
+    house.log.roll()
+    assert (facts(house).limit, facts(house).limit_ends_ms) == (CleanerLimit.MIN_LAG, house.clock.wall_ms() + 5_000)
+    house.clock.advance(4_999)
+    assert clean_now(house) is None
+    house.clock.advance(1)
+    assert clean_now(house) and offsets(house) == [1]
+
+
+def test_a_request_removes_a_tombstone_only_after_its_horizon_and_needs_no_dirty_part(house: House) -> None:
+    house.configure(delete_retention_ms=5_000)
+    house.put(("a", "1"), ("b", "1"), ("a", None))
+    house.log.roll()
+    assert clean_now(house) and clean_now(house) and offsets(house) == [1, 2]
+    house.clock.advance(5_000)
+    assert offsets(house) == [1, 2]
+    assert clean_now(house) and (offsets(house), house.log.first_dirty_offset) == ([1], 3)
+
+
+def test_a_request_takes_as_many_passes_as_a_small_offset_map_needs(house: House) -> None:
+    cleaner = house.manager.cleaner
+    cleaner.config = replace(cleaner.config, dedupe_buffer_bytes=3 * ENTRY_BYTES, load_factor=1.0)
+    house.configure(min_cleanable_dirty_ratio=1.0)
+    for _ in range(2):
+        house.put(*[(f"k{number}", "v") for number in range(8)])
+    house.log.roll()
+    assert clean_now(house) == CleaningRequest(is_open=False, is_complete=True, records_dropped=8)
+    assert offsets(house) == list(range(8, 16))
+
+
+def test_a_request_ends_when_the_log_cannot_be_compacted_any_more(house: House) -> None:
+    house.put(("a", "1"), ("a", "2"))
+    house.log.roll()
+    cleaner = house.manager.cleaner
+    assert cleaner.request(house.log)
+    cleaner.config = replace(cleaner.config, enabled=False)
+    house.clock.advance(100)
+    assert (cleaner.requests[TP], facts(house).state) == (CleaningRequest(is_open=False), CleanerState.OFF)
+    assert clean_now(house) is None and offsets(house) == [0, 1]
+    house.configure(cleanup_policy=frozenset({"delete"}))
+    assert cleaner.facts(house.log) is None
