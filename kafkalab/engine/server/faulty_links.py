@@ -223,7 +223,14 @@ class FaultyLink(asyncio.Protocol):
                 else:
                     self._abort_transport()
             else:
-                self._transport.write(cast(bytes, item))
+                self._write_now(cast(bytes, item))
+
+    def _write_now(self, data: bytes) -> None:
+        # connection_lost comes one turn after the transport began to close, and winloop raises for a write in between.
+        if self._transport is None or self._transport.is_closing():
+            self._lost_bytes += len(data)
+        else:
+            self._transport.write(data)
 
     def _abort_transport(self) -> None:
         if self._transport is not None:
@@ -330,7 +337,7 @@ class FaultyLink(asyncio.Protocol):
             self._lost_bytes += len(data)
             return
         if self._outgoing.fault is None and not len(self._outgoing):
-            self._transport.write(data)
+            self._write_now(data)
             return
         now_ms = self._links.clock.now_ms()
         for piece in self._outgoing.pieces(bytes(data)):
