@@ -7,15 +7,18 @@ import threading
 import time
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, HubSubscription, TelemetryHub
-from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.levels import FindingsKey, Level, LevelKey
 from kafkalab.engine.telemetry.ring import Cursor
 
 if TYPE_CHECKING:
     from kafkalab.engine.findings.examiner import Examiner
 
 ROUND_S: Final = 0.5
+READING_S_MAX: Final = 0.05
+READINGS_MAX: Final = 5
 IMPORT_DELAY_S: Final = 60.0
 """Without a request, the diagnoses are imported this late; the telemetry waits for them meanwhile."""
 
@@ -84,7 +87,6 @@ class FindingsWatch:
 
     def _examine(self, reader: HubSubscription) -> None:
         ring = self._hub.requests
-        update = ring.read(Cursor() if self._examiner is None else self._examiner.cursor)
         if not ring.settings.of_clients:
             # What it knows of connections and members would go stale.
             reader.close()
@@ -93,13 +95,23 @@ class FindingsWatch:
             return
         if self._examiner is None:
             # A cluster starts without the diagnoses.
-            if not update.finished and time.monotonic() < self._started_s + IMPORT_DELAY_S:
+            if not ring.read(Cursor()).finished and time.monotonic() < self._started_s + IMPORT_DELAY_S:
                 return
             from kafkalab.engine.findings.examiner import Examiner
 
             self._examiner = Examiner()
-        events, levels, _ = reader.drain(EVENTS_KEPT_MAX)
-        self._examiner.examine(update, events, levels, time.time() * 1000)
+        events: list[Event] = []
+        levels: dict[LevelKey, Level | None] = {}
+        # Rows, events and the time must be of one moment: a member whose end is read without its JoinGroup gets no finding.
+        for _ in range(READINGS_MAX):
+            began_s, now_ms = time.monotonic(), time.time() * 1000
+            update = ring.read(self._examiner.cursor)
+            new_events, new_levels, _ = reader.drain(EVENTS_KEPT_MAX)
+            events += new_events
+            levels |= new_levels
+            if time.monotonic() - began_s <= READING_S_MAX:
+                break
+        self._examiner.examine(update, events, levels, now_ms)
         self._report(tuple(self._examiner.findings()))
 
     def _report(self, findings: tuple[Finding, ...]) -> None:

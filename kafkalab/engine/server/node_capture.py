@@ -17,7 +17,18 @@ from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, RowCh
 
 BATCH_INTERVAL_MS: Final = 100.0
 CLOCK_STEP_MS: Final = 50.0
-"""A smaller change between wall clock and monotonic clock is taken for the time between reading them."""
+"""A smaller change between wall clock and monotonic clock is ignored, so that rows keep their order."""
+READING_S_MAX: Final = 0.001
+READINGS_MAX: Final = 5
+
+
+def _wall_offset_ms() -> float:
+    """This machine's wall clock, not a node's, minus the monotonic clock. A reading that the scheduler has interrupted is repeated."""
+    for _ in range(READINGS_MAX):
+        before_s, wall_s = time.monotonic(), time.time()
+        if time.monotonic() - before_s <= READING_S_MAX:
+            break
+    return (wall_s - before_s) * 1000
 
 
 class NodeCapture:
@@ -76,8 +87,7 @@ class NodeCapture:
             self._timer = None
         if self._is_stopped or not (self._changed or self._new_topics):
             return
-        # This machine's time, not the node's clock with its offset.
-        wall_offset_ms = (time.time() - time.monotonic()) * 1000
+        wall_offset_ms = _wall_offset_ms()
         if abs(wall_offset_ms - self._wall_offset_ms) > CLOCK_STEP_MS:
             self._wall_offset_ms = wall_offset_ms
         taps, self._changed = self._changed, []
