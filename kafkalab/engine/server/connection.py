@@ -215,7 +215,7 @@ class ServerConnection(asyncio.Protocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         if self.tap is not None:
-            self.tap.closed(self._transport or self._closing, is_reset=exc is not None)
+            self.tap.closed(self._transport or self._closing, exc)
         # Requests that were received completely are still handled: a consumer may send LeaveGroup and disconnect without
         # waiting for the response. If the client did not even read its responses, they are dropped.
         if self._is_blocked:
@@ -275,7 +275,7 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             # The sender has forgotten what it had not sent.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
-            self.tap.closed(None, is_reset=True)
+            self.tap.closed(None, error)
         self.drop()
 
     # --- requests ------------------------------------------------------------------------------
@@ -318,6 +318,11 @@ class ServerConnection(asyncio.Protocol):
         self._is_silent = True
         self._forget_waiting()
         self._regulate_reading()
+
+    def ruled(self) -> None:
+        """What a rule does to the request in progress has changed."""
+        if self.tap is not None:
+            self.tap.ruled()
 
     def watch(self, on_gone: Callable[[], None] | None) -> None:
         """Call back when the connection is closed, at once if it is already; None ends the watch."""
@@ -465,6 +470,8 @@ class ServerConnection(asyncio.Protocol):
         # connection_lost comes one turn after the transport began to close.
         if transport is not None and chunks and not self._is_silent and not transport.is_closing():
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
+            if ctx.api_key is not ApiKey.PRODUCE and self.tap is not None:
+                self.tap.answering(size)
             stats.bytes_out += size
             if self._gathered is None:
                 self._write(transport, chunks)
@@ -527,7 +534,7 @@ class ServerConnection(asyncio.Protocol):
         transport = self._transport or self._closing
         if self.tap is not None:
             self.tap.closing(cause)
-            self.tap.closed(transport, is_reset=False)
+            self.tap.closed(transport, None)
         self._forget_waiting()
         self._transport = self._closing = None
         if self._files is not None:

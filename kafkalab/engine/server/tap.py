@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import os
 import socket
 import time
 import uuid
@@ -49,13 +50,17 @@ _NO_REQUEST: Final[_Current] = (0, b"", 0, 0, 0.0, 0.0)
 _monotonic = time.monotonic
 
 
-def was_reset(transport: asyncio.BaseTransport) -> bool:
-    """Whether the other end's system has refused data, as it does when its program has closed the socket or left data unread."""
+def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
+    """The error if the other end's system has refused data. The socket reports it only once.
+
+    It is a ``ConnectionResetError`` if the program has left data unread, and another one if data came after it had closed the socket.
+    """
     try:
-        sock = transport.get_extra_info("socket")
-        return sock is not None and sock.fileno() >= 0 and sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR) != 0
+        sock = None if transport is None else transport.get_extra_info("socket")
+        code = 0 if sock is None or sock.fileno() < 0 else sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
     except OSError:
-        return False
+        return None
+    return OSError(code, os.strerror(code)) if code else None
 
 
 class TappedConnection(Protocol):
@@ -135,7 +140,9 @@ class Tap:
         """Rows by kind whose answers were given to the transport."""
         self._ended: defaultdict[tuple[int, Delivery, ClosingCause], list[PackedRow]] = defaultdict(list)
         self._read_bytes = stats.bytes_out
-        """What was sent before the client last sent something. After a reset, the rest counts as unread."""
+        """What is known to have reached an open connection. After a reset, the rest counts as unread."""
+        self._aside_bytes = (0, 0)
+        """Where the last answer that was no Produce begins and ends."""
         self._has_unsent = False
         self._final_bytes: int | None = None
         """What the client has got in all, once it can get no more."""
@@ -174,8 +181,26 @@ class Tap:
     def waits(self) -> None:
         """The handler has returned without an answer."""
         self._handled_ms = _monotonic() * 1000
+        if self._is_closed:
+            self._abandon_fetch()
         if not self.is_changed:
             self._owner.changed(self)
+
+    def ruled(self) -> None:
+        """The verdict of the rule book has come, which may be after the request was shown as waiting."""
+        self._owner.changed(self)
+
+    def answering(self, size: int) -> None:
+        """An answer that is no Produce is about to be written.
+
+        A program that ends as soon as its record is acknowledged does not wait for what its library has asked meanwhile. The reset
+        that this answer then causes says nothing about the earlier ones.
+        """
+        sent = self._stats.bytes_out
+        if self._read_bytes < sent and self._final_bytes is None:
+            self._look_for_reset()
+            self._read_bytes = self._connection.taken_bytes()
+        self._aside_bytes = (sent, sent + size)
 
     def answered(self, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
         """The request in progress has ended.
@@ -227,15 +252,15 @@ class Tap:
         self._cause = self._cause or cause
         self._detail = self._detail or detail[:TEXT_KEPT_MAX]
 
-    def closed(self, transport: asyncio.Transport | None, *, is_reset: bool) -> None:
+    def closed(self, transport: asyncio.Transport | None, error: Exception | None) -> None:
         """Nothing more reaches the client. Requests that it has sent may still be handled."""
         if self._is_closed:
             return
         self._is_closed = True
         self.closing(ClosingCause.CLIENT)
         if self._final_bytes is None:
-            taken = self._connection.taken_bytes()
-            self._final_bytes = min(taken, self._read_bytes) if is_reset or (transport and was_reset(transport)) else taken
+            self._final_bytes = self._received_bytes(error or reset_of(transport))
+        self._abandon_fetch()
         # Port probes and health checks send nothing.
         if self._party is not None or self._stats.bytes_in or self._detail:
             self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, self._cause].append(self._closing_row())
@@ -282,9 +307,8 @@ class Tap:
             # Without the cycle, both are freed at once.
             self._connection.tap = None
         unfinished = self._unfinished(with_queue=has_queue and not is_queue_new)
-        return finished, [
-            chunk for kind, delivery, rows in unfinished for chunk in pack(connection, kind, delivery, ClosingCause.NONE, rows)
-        ]
+        cause = self._cause if self._is_closed else ClosingCause.NONE
+        return finished, [chunk for kind, delivery, rows in unfinished for chunk in pack(connection, kind, delivery, cause, rows)]
 
     # --- rows ------------------------------------------------------------------------------------
 
@@ -389,11 +413,30 @@ class Tap:
             yield _Asked(number, header.api_key, header.version, frame, 0, header.body_at, arrived_ms, now_ms), end - at
             at = end
 
+    def _abandon_fetch(self) -> None:
+        """End the row of a Fetch that waits for records for a client that has gone. Other requests may still change something."""
+        ctx = self._ctx
+        if ctx is not None and ctx.api_key is ApiKey.FETCH and ctx.rule is None and not self._connection.waiting_bytes():
+            self.abandoned()
+
+    def _received_bytes(self, reset: Exception | None) -> int:
+        """What the client has got of a connection that has ended."""
+        taken = self._connection.taken_bytes()
+        if reset is None:
+            return taken
+        begins, ends = self._aside_bytes
+        # One unread answer explains such a reset, and the client's system had accepted all before it.
+        is_explained = isinstance(reset, ConnectionResetError) and ends == self._stats.bytes_out
+        return min(taken, max(self._read_bytes, begins) if is_explained else self._read_bytes)
+
+    def _look_for_reset(self) -> None:
+        if (reset := reset_of(self._connection.transport)) is not None:
+            self._final_bytes = self._received_bytes(reset)
+
     def _settle_written(self) -> None:
         """End the rows whose answers have left, or can leave no more."""
-        transport = self._connection.transport
-        if self._final_bytes is None and self._written and transport is not None and was_reset(transport):
-            self._final_bytes = min(self._connection.taken_bytes(), self._read_bytes)
+        if self._final_bytes is None and self._written:
+            self._look_for_reset()
         taken = self._connection.taken_bytes() if self._final_bytes is None else self._final_bytes
         written, self._written = self._written, defaultdict(list)
         for kind, rows in written.items():

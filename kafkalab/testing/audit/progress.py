@@ -7,7 +7,7 @@ from typing import Final
 
 from kafkalab.engine.capture.partitions import partitions_of
 from kafkalab.engine.capture.row import Row
-from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
+from kafkalab.engine.telemetry.ring import Delivery
 
 
 class Work(StrEnum):
@@ -38,9 +38,7 @@ def work_done_by(row: Row) -> Work | None:
     work = WORK_OF.get(row.api)
     if work is None or row.error_code or row.rule is not None:
         return None
-    # A program that exits at once resets its connections, after which a broker cannot tell whether its last answers were read.
-    is_last_answer = row.delivery is Delivery.LOST and row.cause is ClosingCause.CLIENT
-    if row.delivery not in (Delivery.DELIVERED, Delivery.NOT_EXPECTED) and not is_last_answer:
+    if row.delivery not in (Delivery.DELIVERED, Delivery.NOT_EXPECTED):
         return None
     if row.api == "EndTxn" and not row.decoded_request.committed:
         return None

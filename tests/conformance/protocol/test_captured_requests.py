@@ -197,6 +197,35 @@ def test_a_paused_broker_does_not_deliver_to_a_client_that_has_gone(lab: Lab, wi
     until(lab, Delivery.DELIVERED, Delivery.LOST)
 
 
+@pytest.mark.parametrize("acks", [1, -1])
+def test_a_program_that_ends_at_its_acknowledgement_has_got_it(lab: Lab, wire: Wire, topic: str, acks: int) -> None:
+    wire.send(produce(topic, b"a", acks=acks), METADATA)
+    wire.receive()
+    wire.socket.close()
+    closing(lab)
+    assert lab.requests(api="Produce")[0].is_delivered
+
+
+def test_pipelined_answers_for_a_client_that_has_gone_are_all_lost(lab: Lab, wire: Wire, topic: str) -> None:
+    wire.ask(METADATA)
+    lab.pause(1)
+    try:
+        wire.send(produce(topic, b"a"), produce(topic, b"b"), METADATA)
+        wire.socket.close()
+    finally:
+        lab.resume(1)
+    closing(lab)
+    until(lab, Delivery.DELIVERED, Delivery.LOST, Delivery.LOST, Delivery.LOST)
+
+
+def test_a_long_fetch_ends_with_its_connection(lab: Lab, wire: Wire, topic: str) -> None:
+    wire.send(long_poll(topic))
+    until(lab, Delivery.WAITING)
+    wire.socket.close()
+    (row,) = until(lab, Delivery.UNANSWERED)
+    assert (answered(row, SAY), tone_of(row)) == ("never answered: closed by the client", "plain")
+
+
 def test_requests_behind_an_answer_that_a_rule_has_dropped_are_never_handled(lab: Lab, wire: Wire, topic: str) -> None:
     with lab.add_rule(api="Produce", drop="response") as rule:
         wire.send(produce(topic, b"a"), produce(topic, b"b"))

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any, Final, cast
 
-from kafkalab.engine.server.tap import was_reset
+from kafkalab.engine.server.tap import reset_of
 
 RECORD_BYTES_MAX: Final = 16_384
 ENCRYPTED_AT_ONCE_BYTES: Final = 262_144
@@ -49,7 +49,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         self.first_bytes = b""
         self.is_established = False
         self._is_over = False
-        self._was_reset = False
+        self._reset: OSError | None = None
         self._unsent: list[bytes] = []
         self._socket: asyncio.Transport
 
@@ -110,7 +110,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         if self.first_bytes and not self.is_established and not self._is_over:
             self._on_failed(None)
         self._is_over = True
-        self._protocol.connection_lost(exc or (ConnectionResetError() if self._was_reset else None))
+        self._protocol.connection_lost(exc or self._reset)
         # The collector of cycles runs rarely and does not see OpenSSL's memory.
         del self.session, self._incoming, self._outgoing
 
@@ -141,7 +141,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
 
     def close(self) -> None:
         if self.is_established and not self._is_over:
-            self._was_reset = was_reset(self._socket)
+            self._reset = reset_of(self._socket)
             # Sends close_notify; the error says that the other end has not answered, which TLS does not require.
             with suppress(ssl.SSLError):
                 self.session.unwrap()
