@@ -116,3 +116,12 @@ def merged(rows: list[Row], more: list[Row]) -> list[Row]:
         at = bisect_left(rows, more[0].arrived_ms, key=_ARRIVAL)
         rows[at:] = sorted(rows[at:] + more, key=ORDER)
     return rows
+
+
+def rows_at(rows: Iterable[Row], at_ms: float) -> list[Row]:
+    """The rows as they were at a wall time: later ones are left out, and those that ended later still wait."""
+    return [
+        row if row.ended_ms + row.origin.connection.wall_offset_ms <= at_ms else row.while_waiting(at_ms)
+        for row in rows
+        if row.at_ms <= at_ms
+    ]

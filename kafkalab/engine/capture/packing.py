@@ -1,25 +1,28 @@
-"""The form in which rows travel and are kept: plain tuples, marshalled for each chunk.
+"""The form in which rows travel and are kept: plain tuples, as MessagePack for each chunk.
 
 Tuples are the cheapest thing that a node can make for each request. As bytes they have an exact size, are no work for the garbage
-collector, and cross a pipe with one copy. The bytes never leave the running program, so their format may change at any time.
+collector, and cross a pipe with one copy. Recordings store the same bytes: a new field goes to the end of
+:class:`CapturedConnection` or :class:`Rare`, and has a default.
 """
 
 from __future__ import annotations
 
-import marshal
 import zlib
 from collections.abc import Iterator, Sequence
-from typing import Any, Final, NamedTuple
+from functools import cache
+from types import GenericAlias
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, get_args
 
 from kafkalab.engine.capture.frames import Gap
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery, RowChunk
+
+if TYPE_CHECKING:
+    from msgspec.msgpack import Decoder, Encoder
 
 OPENED: Final = -1
 CLOSED: Final = -2
 """In place of the API key in the rows of a connection."""
 CHUNK_ROWS_MAX: Final = 128
-_WITHOUT_REFERENCES: Final = 2
-"""This version of marshal does not look for objects that recur, which makes it twice as fast."""
 
 
 class CapturedConnection(NamedTuple):
@@ -67,11 +70,29 @@ def pack(
     """The chunks of some rows."""
     client = zlib.crc32(connection.client_id.encode())
     for at in range(0, len(rows), CHUNK_ROWS_MAX):
-        some: Any = rows[at : at + CHUNK_ROWS_MAX]
-        yield RowChunk(client, kind, len(some), delivery, cause, marshal.dumps((tuple(connection), some), _WITHOUT_REFERENCES))
+        some = rows[at : at + CHUNK_ROWS_MAX]
+        yield RowChunk(client, kind, len(some), delivery, cause, _encoder().encode((connection, some)))
 
 
 def unpack(chunk: RowChunk) -> tuple[CapturedConnection, Sequence[PackedRow]]:
-    """The inverse of :func:`pack`."""
-    connection, rows = marshal.loads(chunk.packed)
-    return CapturedConnection._make(connection), rows
+    """The inverse of :func:`pack`.
+
+    :raises msgspec.DecodeError: for bytes from a file that do not fit the types.
+    """
+    return _decoder().decode(chunk.packed)
+
+
+@cache
+def _encoder() -> Encoder:
+    # A node starts without the library.
+    from msgspec.msgpack import Encoder
+
+    return Encoder()
+
+
+@cache
+def _decoder() -> Decoder[tuple[CapturedConnection, list[PackedRow]]]:
+    from msgspec.msgpack import Decoder
+
+    row = GenericAlias(tuple, (*get_args(PackedRow)[:-1], Rare))
+    return Decoder(GenericAlias(tuple, (CapturedConnection, GenericAlias(list, row))))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import uuid
 from collections.abc import Mapping
 from types import MappingProxyType
@@ -250,6 +251,15 @@ class Row:
     @property
     def response_size(self) -> int:
         return KeptFrame(self._response, self._rare.response_gaps).size
+
+    def while_waiting(self, at_ms: float) -> Row:
+        """The row as it was at a wall time between its arrival and its end: without an answer or a fate."""
+        row, now_ms = copy.copy(self), at_ms - self.origin.connection.wall_offset_ms
+        delivery = Delivery.QUEUED if now_ms < self._began_ms else Delivery.WAITING
+        row.origin = self.origin._replace(delivery=delivery, cause=ClosingCause.NONE)
+        row._began_ms, row._handled_ms, row.ended_ms = min(self._began_ms, now_ms), min(self._handled_ms, now_ms), now_ms
+        row._response, row.error_code, row._rare = b"", 0, self._rare._replace(response_gaps=(), duplicates=())
+        return row
 
     def request_prefix(self, end: int) -> bytes:
         """The kept request from its client id up to a position in the frame; empty if that has a gap."""

@@ -9,17 +9,28 @@ from typing import Any
 from kafkalab.engine.capture.cutting import Cutter
 from kafkalab.engine.capture.frames import KeptFrame
 from kafkalab.engine.capture.keeping import keep_request, keep_response
-from kafkalab.engine.capture.packing import CapturedConnection, Rare
+from kafkalab.engine.capture.packing import CapturedConnection, PackedRow, Rare, pack
 from kafkalab.engine.capture.row import Row, RowOrigin
 from kafkalab.engine.capture.subjects import subjects_of
 from kafkalab.engine.protocol import codec
-from kafkalab.engine.telemetry.ring import IDLE_KIND, ClosingCause, Delivery
+from kafkalab.engine.telemetry.ring import IDLE_KIND, ClosingCause, Delivery, RowChunk
 from tests.support.clients.wire import Request
 
 _numbers = itertools.count(1)
 
 
-def row_of(
+def row_of(*args: Any, **named: Any) -> Row:
+    """A row with the arguments of :func:`_packed`."""
+    return Row(*_packed(*args, **named))
+
+
+def chunk_of(*args: Any, **named: Any) -> RowChunk:
+    """A chunk of one such row."""
+    origin, packed = _packed(*args, **named)
+    return next(pack(origin.connection, origin.kind, origin.delivery, origin.cause, [packed]))
+
+
+def _packed(
     request: Request,
     response: Mapping[str, Any] | None = None,
     *,
@@ -29,7 +40,7 @@ def row_of(
     delivery: Delivery = Delivery.DELIVERED,
     follower: int = -1,
     is_idle: bool = False,
-) -> Row:
+) -> tuple[RowOrigin, PackedRow]:
     """Each row arrives a millisecond after the one before it."""
     (api_key, version, body), number = request, next(_numbers)
     data = b"".join(codec.encode_request(api_key, version, number, client_id, body))
@@ -48,7 +59,7 @@ def row_of(
         connection, IDLE_KIND if is_idle else api_key, delivery, ClosingCause.CLIENT if delivery is Delivery.LOST else ClosingCause.NONE, {}
     )
     times = (number, number, number, number + latency_ms)
-    return Row(origin, (0, number, int(api_key), version, *times, kept.kept, answer.kept, error_code, topics, rare))
+    return (origin, (0, number, int(api_key), version, *times, kept.kept, answer.kept, error_code, topics, rare))
 
 
 def produced(topic: str, offset: int, error_code: int = 0) -> dict[str, Any]:
