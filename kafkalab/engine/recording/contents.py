@@ -1,0 +1,121 @@
+"""Leaves the keys, values and headers of records out of a recording. Batch headers stay: they have counts, sizes and sequences."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from kafkalab.engine.capture.frames import SIZE_BYTES, Gap, KeptFrame
+from kafkalab.engine.capture.packing import PackedRow, Rare, pack, unpack
+from kafkalab.engine.capture.row import Row, RowOrigin
+from kafkalab.engine.capture.spans import all_spans
+from kafkalab.engine.common.texts import Translatable
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, read_header
+from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.levels import FindingsKey, HeldKey, Level
+from kafkalab.engine.telemetry.ring import IDLE_KIND, RowChunk
+from kafkalab.engine.telemetry.rules import AppliedRule, Effect, HeldEnded, HeldRequest, RuleHit
+
+LEFT_OUT: Final = "…"
+_QUOTING: Final = tuple(kind.__name__.encode() for kind in (FindingsKey, HeldKey, HeldEnded, RuleHit))
+_MAGIC: Final = 2
+"""Older formats have keys and values where this one has its header."""
+
+
+def may_quote_records(encoded_frames: bytes) -> bool:
+    """Whether frames need :func:`frame_without_contents`. Most do not, and are not even decoded."""
+    return any(name in encoded_frames for name in _QUOTING)
+
+
+def frame_without_contents(frame: Frame) -> Frame:
+    """Findings quote keys, and a held request has the keys and values that can be edited."""
+    return frame._replace(events=[*map(_event, frame.events)], levels={key: _level(level) for key, level in frame.levels.items()})
+
+
+def _event(event: Event) -> Event:
+    if isinstance(event, HeldEnded) and event.outcome == "released":
+        return replace(event, detail=_edits(event.detail))
+    return replace(event, applied=_applied(event.applied)) if isinstance(event, RuleHit) else event
+
+
+def _level(level: Level | None) -> Level | None:
+    if isinstance(level, FindingsLevel):
+        return FindingsLevel(findings=tuple(replace(one, text=_text(one.text), advice=_text(one.advice)) for one in level.findings))
+    if isinstance(level, HeldRequest):
+        return replace(level, fields=tuple(field for field in level.fields if ".records[" not in field.path))
+    return level
+
+
+def _text(text: str) -> str:
+    if not isinstance(text, Translatable) or text.values is None:
+        return text
+    values = text.values.items()
+    return text.format(**{name: LEFT_OUT if name == "key" else _text(value) if isinstance(value, str) else value for name, value in values})
+
+
+def _applied(rule: AppliedRule) -> AppliedRule:
+    return rule._replace(detail=_edits(rule.detail)) if rule.effect == Effect.HOLD else rule
+
+
+def _edits(detail: str) -> str:
+    return LEFT_OUT if ".records[" in detail else detail
+
+
+def chunk_without_contents(chunk: RowChunk) -> RowChunk:
+    """The records in Produce requests and Fetch responses become gaps."""
+    if chunk.kind == IDLE_KIND or (chunk.kind >= 0 and chunk.kind not in (ApiKey.PRODUCE, ApiKey.FETCH)):
+        return chunk
+    connection, rows = unpack(chunk)
+    origin = RowOrigin(connection, chunk.kind, chunk.delivery, chunk.cause, {})
+    packed = pack(connection, chunk.kind, chunk.delivery, chunk.cause, [_row(origin, row) for row in rows])
+    return next(packed, chunk)._replace(ended_ms=chunk.ended_ms)
+
+
+def _row(origin: RowOrigin, packed: PackedRow) -> PackedRow:
+    row, rare = Row(origin, packed), Rare(*packed[12])
+    request, response = packed[8:10]
+    if row.rule is not None:
+        rare = rare._replace(rule=tuple(_applied(row.rule)))
+    if row.api_key == ApiKey.PRODUCE and (frame := _without_records(row, is_response=False)):
+        request, rare = frame.kept[SIZE_BYTES:], rare._replace(request_gaps=frame.gaps)
+    elif row.api_key == ApiKey.FETCH and (frame := _without_records(row, is_response=True)):
+        response, rare = frame.kept, rare._replace(response_gaps=frame.gaps)
+    return (*packed[:8], request, response, *packed[10:12], tuple(rare))
+
+
+def _without_records(row: Row, *, is_response: bool) -> KeptFrame | None:
+    message = row.message(is_response=is_response)
+    if message is None:
+        return None
+    whole = message.whole
+    cuts: list[Gap] = [(message.body_at, len(whole) - message.body_at, False)] if message.decoded is None else []
+    for span in all_spans(row.spans(message, is_response=is_response)):
+        if span.field.kafka_type == "records":
+            cuts += _after_headers(whole, span.content, span.end)
+    gaps = _united([*message.frame.gaps, *cuts])
+    starts, ends = [0, *(position + length for position, length, _ in gaps)], [*(position for position, _, _ in gaps), len(whole)]
+    return KeptFrame(b"".join(whole[start:end] for start, end in zip(starts, ends, strict=True)), gaps)
+
+
+def _after_headers(whole: bytes, at: int, end: int) -> Iterator[Gap]:
+    while at + HEADER_BYTES <= end and (header := read_header(whole, at)).magic == _MAGIC and header.batch_length >= BATCH_LENGTH_MIN:
+        until = min(end, at + header.size_bytes)
+        yield at + HEADER_BYTES, until - at - HEADER_BYTES, False
+        at = until
+    yield at, end - at, False
+
+
+def _united(gaps: Sequence[Gap]) -> tuple[Gap, ...]:
+    """Gaps in order, with those that touch each other as one."""
+    united: list[Gap] = []
+    for position, length, is_secret in sorted(gap for gap in gaps if gap[1]):
+        if united and position <= united[-1][0] + united[-1][1]:
+            start, earlier_length, was_secret = united[-1]
+            united[-1] = (start, max(earlier_length, position + length - start), is_secret or was_secret)
+        else:
+            united.append((position, length, is_secret))
+    return tuple(united)

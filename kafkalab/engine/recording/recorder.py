@@ -1,0 +1,157 @@
+"""Records a cluster without a window: into a file as it goes, or into memory until a file is asked for."""
+
+from __future__ import annotations
+
+import logging
+import math
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.recording.about import About
+from kafkalab.engine.recording.file import RecordingError
+from kafkalab.engine.recording.growing_file import GrowingFile
+from kafkalab.engine.recording.recording import Recording
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
+from kafkalab.engine.telemetry.recorded import FailureNoted
+
+_log = logging.getLogger(__name__)
+
+POLL_MS: Final = 250.0
+EVENTFUL_POLL_MS: Final = 50.0
+EVENTFUL_MS: Final = 2_000.0
+"""For this long after an event, levels are recorded as often as nodes report them."""
+WRITE_INTERVAL_MS: Final = 1_000.0
+"""A killed process loses at most this much, and one poll."""
+
+
+def _wall_ms() -> float:
+    return time.time() * 1000
+
+
+class Recorder:
+    """Follows a hub from now on. May be called from any thread.
+
+    :param path: the file. Without one, :meth:`snapshot` returns what was recorded.
+    :param now_ms: the clock of the frames. With a virtual one the caller polls, and does not call :meth:`start`.
+    :raises RecordingError: when the file cannot be made. A later failure ends the recording with one line of the log.
+    """
+
+    def __init__(self, hub: TelemetryHub, about: About, path: Path | None = None, now_ms: Callable[[], float] = _wall_ms) -> None:
+        self._file = None if path is None else GrowingFile(path, about)
+        # A file is bounded by its size alone: a long run should not lose its beginning while there is room.
+        self._recording = Recording() if path is None else Recording(minutes=math.inf)
+        self._recording.about = about
+        self._ring = hub.requests
+        self._reader = hub.open_reader()
+        self._now_ms = now_ms
+        self._lock = threading.Lock()
+        self._woken = threading.Event()
+        self._thread: threading.Thread | None = None
+        self._is_over = False
+        self._event_ms = now_ms()
+        self._written_ms = -math.inf
+
+    @property
+    def pause_ms(self) -> float:
+        """How long to wait before the next poll."""
+        return EVENTFUL_POLL_MS if 0 <= self._now_ms() - self._event_ms < EVENTFUL_MS else POLL_MS
+
+    def start(self) -> None:
+        """Poll in a thread until the recorder is closed."""
+        self._thread = threading.Thread(target=self._run, name="kafkalab-recorder", daemon=True)
+        self._thread.start()
+
+    def poll(self) -> None:
+        """Record the news."""
+        with self._guarded():
+            self._poll()
+
+    def note(self, event: Event) -> None:
+        """Record the news, and after them an event that the hub does not have."""
+        with self._guarded():
+            self._poll(event)
+        self._woken.set()
+
+    def note_failure(self, title: str, detail: str) -> None:
+        """Mark the present as the moment at which the recording opens."""
+        with self._guarded():
+            self._poll(FailureNoted(at_ms=self._now_ms(), node_id=-1, title=title, detail=detail))
+            self._recording.about = replace(self._recording.about, failure_ms=self._recording.end_ms)
+            if self._file is not None:
+                self._file.set_about(self._recording.about)
+
+    def before_clearing(self) -> None:
+        """Write the requests in the ring to the file."""
+        with self._guarded():
+            if self._file is not None:
+                self._write(self._file)
+                self._file.catch_up(self._ring)
+
+    def forget_past(self) -> None:
+        """Let a recording in memory begin now."""
+        with self._guarded():
+            if self._file is None:
+                self._poll()
+                self._recording.forget_past()
+
+    def snapshot(self) -> Recording:
+        """What is in memory."""
+        with self._guarded():
+            self._poll()
+            return self._recording.copy()
+
+    def close(self) -> None:
+        """Record the last news, and complete the file."""
+        with self._guarded():
+            self._poll()
+            if self._file is not None:
+                self._write(self._file)
+                self._file.close(self._ring)
+            self._end()
+        if self._thread is not None:
+            self._thread.join()
+
+    def _run(self) -> None:
+        while not self._is_over:
+            if self._woken.wait(self.pause_ms / 1000):
+                self._woken.clear()
+            else:
+                self.poll()
+
+    @contextmanager
+    def _guarded(self) -> Iterator[None]:
+        with self._lock:
+            try:
+                yield
+            except RecordingError as e:
+                _log.error("The recording has stopped, and the cluster runs on. %s", e)
+                self._end()
+
+    def _end(self) -> None:
+        self._is_over = True
+        self._woken.set()
+        self._reader.close()
+        if self._file is not None:
+            self._file.abandon()
+            self._file = None
+
+    def _poll(self, *noted: Event) -> None:
+        if self._is_over:
+            return
+        events, levels, dropped = self._reader.drain(EVENTS_KEPT_MAX)
+        now_ms = self._now_ms()
+        if events or noted:
+            self._event_ms = now_ms
+        self._recording.add([*events, *noted], levels, dropped, now_ms)
+        if self._file is not None and abs(now_ms - self._written_ms) >= WRITE_INTERVAL_MS:
+            self._write(self._file)
+
+    def _write(self, file: GrowingFile) -> None:
+        self._written_ms = self._now_ms()
+        file.append(self._recording.take_blocks(), self._ring, self._written_ms)

@@ -1,0 +1,145 @@
+"""Captured requests in a file: which are written, and the checks of those that are read."""
+
+from __future__ import annotations
+
+import time
+import uuid
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+import msgspec
+
+from kafkalab.engine.capture.frames import Gap
+from kafkalab.engine.capture.packing import CLOSED, OPENED, Rare, unpack
+from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.recording.blocks import Block, BlockKind, make_block
+from kafkalab.engine.recording.frames import MALFORMED, TIME_MAX_MS
+from kafkalab.engine.recording.recording import BLOCK_BYTES
+from kafkalab.engine.telemetry.ring import Cursor, RingUpdate, RowChunk, size_of
+from kafkalab.engine.telemetry.rules import AppliedRule
+
+REQUESTS_BYTES: Final = 64_000_000
+"""The most that is written at once, and that a growing file keeps. Requests have this bound of their own, so they displace no events."""
+FRAME_BYTES_MAX: Final = 256 << 20
+"""Of a request or response with its gaps, which a reader fills."""
+
+Entry = tuple[int, int, RowChunk]
+"""A chunk with its sequence number and its queue in the ring."""
+
+
+class StoredRequests(NamedTuple):
+    """The data of one block."""
+
+    chunks: Sequence[RowChunk]
+    topic_names: Mapping[uuid.UUID, str]
+    left_out: int  # rows; negative if rows are written that were left out before
+
+
+def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entry], list[Entry]]:
+    """Those that fit into a budget, and the others. Small queues go first, so a flood displaces only itself, its oldest rows first."""
+    sizes: Counter[int] = Counter()
+    for _, queue, chunk in entries:
+        sizes[queue] += size_of([chunk])
+    shares: dict[int, float] = {}
+    for queue, size_bytes in reversed(sizes.most_common()):
+        shares[queue] = min(size_bytes, budget_bytes / (len(sizes) - len(shares)))
+        budget_bytes -= shares[queue]
+    taken: list[Entry] = []
+    left: list[Entry] = []
+    for entry in reversed(entries):
+        # The last chunk may exceed the share: otherwise large chunks would never be written.
+        (taken if shares[entry[1]] > 0 else left).append(entry)
+        shares[entry[1]] -= size_of(entry[2:])
+    return taken[::-1], left[::-1]
+
+
+def rows_in(entries: Iterable[Entry]) -> int:
+    """The number of rows."""
+    return sum(chunk.row_count for _, _, chunk in entries)
+
+
+def still_waiting(update: RingUpdate) -> list[RowChunk]:
+    """The unfinished rows, as far as they have waited now."""
+    now_ms = time.monotonic() * 1000
+    return [chunk._replace(ended_ms=now_ms) for chunk in update.unfinished]
+
+
+def request_blocks(requests: StoredRequests) -> Iterator[Block]:
+    """The blocks of some requests; none if there is nothing to say."""
+    chunks, topic_names, left_out = requests
+    some: list[RowChunk] = []
+    size_bytes = 0
+    for chunk in chunks:
+        some.append(chunk)
+        size_bytes += len(chunk.packed)
+        if size_bytes >= BLOCK_BYTES:
+            yield _block(StoredRequests(some, {}, 0))
+            some, size_bytes = [], 0
+    if some or topic_names or left_out:
+        yield _block(StoredRequests(some, topic_names, left_out))
+
+
+def _block(requests: StoredRequests) -> Block:
+    return make_block(BlockKind.REQUESTS, msgspec.msgpack.encode(requests))
+
+
+def stored_in(block: Block) -> StoredRequests:
+    """The data of a block; nothing if it is malformed. The rows in its chunks are not checked."""
+    try:
+        return msgspec.msgpack.decode(block.unpack(), type=StoredRequests)
+    except MALFORMED:
+        return StoredRequests((), {}, 0)
+
+
+def read_requests(blocks: Iterable[Block]) -> RingUpdate:
+    """The requests of a file, as if a ring had them. Chunks that the capture cannot have made are left out."""
+    chunks: list[RowChunk] = []
+    topic_names: dict[uuid.UUID, str] = {}
+    left_out = 0
+    for stored in map(stored_in, blocks):
+        chunks += filter(_is_sound, stored.chunks)
+        topic_names.update(stored.topic_names)
+        left_out += stored.left_out
+    return RingUpdate(
+        cursor=Cursor(uuid.uuid4().int, len(chunks)),
+        finished=[(sequence, chunk.kind, chunk) for sequence, chunk in enumerate(chunks, 1)],
+        unfinished=(),
+        floors={},
+        topic_names=topic_names,
+        since_ms=0.0,
+        dropped=max(0, left_out),
+        size_bytes=size_of(chunks),
+        capacity_bytes=max(REQUESTS_BYTES, size_of(chunks)),
+        has_nodes=False,
+    )
+
+
+def _is_sound(chunk: RowChunk) -> bool:
+    try:
+        connection, rows = unpack(chunk)
+        for _, _, api_key, version, arrived_ms, began_ms, handled_ms, ended_ms, _, _, _, _, plain in rows:
+            rare = Rare(*plain)
+            if rare.rule:
+                msgspec.convert(rare.rule, AppliedRule)
+            times = (arrived_ms, began_ms, handled_ms, ended_ms, chunk.ended_ms, rare.throttled_ms, arrived_ms + connection.wall_offset_ms)
+            if not (
+                (api_key in API_SPECS or api_key in (OPENED, CLOSED))
+                and version >= (API_SPECS[api_key].min_version if api_key >= 0 else 0)
+                and all(0 <= time_ms <= TIME_MAX_MS for time_ms in times)
+                and _are_sound(rare.request_gaps)
+                and _are_sound(rare.response_gaps)
+            ):
+                return False
+    except MALFORMED:
+        return False
+    return True
+
+
+def _are_sound(gaps: Sequence[Gap]) -> bool:
+    end = 0
+    for position, length, _ in gaps:
+        if position < end or length < 0:
+            return False
+        end = position + length
+    return end <= FRAME_BYTES_MAX
