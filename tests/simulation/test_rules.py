@@ -32,3 +32,6 @@ def test_a_rule_outlives_a_restart() -> None:
     world.run_until(lambda: world.rules()[0].is_spent, 60_000.0, "three hits")
     world.run(10_000.0)
     assert world.rules()[0].hits == 3
+    last = world.add_rule("Fetch", close=True)
+    changed = world.add_rule("Produce", close=True, replaces=world.rules()[0].id)
+    assert world.rules() == [changed, last]

@@ -143,13 +143,16 @@ class SimWorld(SimCluster):
 
     # --- rules -----------------------------------------------------------------------------------------
 
-    def add_rule(self, api: str | None = None, **arguments: Any) -> RuleState:
-        """Add a rule. Its counts are in :meth:`rules`.
+    def add_rule(self, api: str | None = None, *, replaces: int | None = None, **arguments: Any) -> RuleState:
+        """Add a rule, or put it in the place of another. Its counts are in :meth:`rules`.
 
         :raises InvalidRule: when it is not valid.
         """
         rule = checked(Rule(api=api, **{"seed": 0, **arguments}))
-        return self._rule_changed(self._rules.add(rule), "added")
+        added = self._rules.add(rule, before=replaces)
+        if replaces is not None:
+            self.remove_rule(replaces)
+        return self._rule_changed(added, "added")
 
     def remove_rule(self, rule_id: int) -> None:
         """Remove a rule. Requests that it holds or delays go on."""
