@@ -13,6 +13,9 @@ from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, RULE_NUMBER, G
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.theme.formats import format_count
 
+LASTING_TIMES_MIN: Final = 10
+LASTING_MS_MIN: Final = 5_000
+
 
 class ErrorRule:
     """Of the reasons, the first is used whose numbers are all known."""
@@ -177,6 +180,12 @@ def advice_of(given: GivenError) -> str:
     if known is not None and known.retriable:
         return tr("Clients try again after this error.")
     return tr("Clients do not repeat a request after this error.")
+
+
+def is_passing(given: GivenError) -> bool:
+    """Whether an error only tells of a new leader, as it does to every healthy client, and has not kept coming."""
+    has_lasted = given.times >= LASTING_TIMES_MIN and given.last_ms - given.first_ms >= LASTING_MS_MIN
+    return _rule_of(given).advice == _FOLLOWS_METADATA and not has_lasted
 
 
 def _rule_of(given: GivenError) -> ErrorRule:

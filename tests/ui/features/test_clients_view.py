@@ -132,6 +132,8 @@ def test_the_table_of_connections_follows_the_selection_and_the_cluster(live: Li
     table = page.panel.table
     QAbstractItemModelTester(table.model(), QAbstractItemModelTester.FailureReportingMode.Warning)
     assert "shop" in cells(table, 0) and not any(name.startswith(("broker", "kafkalab")) for name in cells(table, 0))
+    live.window.resize(1366, 768)
+    live.wait(lambda: live.window.width() == 1366 and not table.horizontalScrollBar().maximum())
     live.context.selection.select(table.model().index(1, 0).data(LinkRole))
     assert table.currentIndex().row() == 1
     with connect(live.lab, "another") as another:

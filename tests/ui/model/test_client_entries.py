@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, GivenError, Number
 from kafkalab.ui.model.client_entries import ClientEntry, client_entries
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.error_rules import RULES, reason_of
+from kafkalab.ui.model.error_rules import RULES, is_passing, reason_of
 from tests.ui.model.test_clients import connection
 
 
@@ -55,3 +55,9 @@ def test_rules_use_only_errors_and_numbers_that_the_engine_has() -> None:
     names = {name for rule in RULES.values() for reason in rule.reasons for _, name, _, _ in Formatter().parse(reason) if name}
     source = inspect.getsource(error_numbers)
     assert [name for name in names if f'"{name}"' not in source] == []
+
+
+def test_a_change_of_leader_is_no_fault_of_a_client_unless_it_lasts() -> None:
+    once = GivenError("NOT_LEADER_OR_FOLLOWER", "Produce", "orders-0", "", (), 0.0, 0.0)
+    assert is_passing(once) and is_passing(once._replace(times=50, last_ms=100.0)) and is_passing(once._replace(times=2, last_ms=1e6))
+    assert not is_passing(once._replace(times=50, last_ms=6_000.0)) and not is_passing(once._replace(error="MESSAGE_TOO_LARGE"))

@@ -62,7 +62,9 @@ COLUMNS: Final[tuple[Column[Connection], ...]] = (
     Column(translatable("APIs"), _apis, tone=lambda _: Tone.MUTED, tip=translatable("Most used APIs and their versions")),
     Column(translatable("Last error"), lambda one: one.level.last_error, tone=lambda one: Tone.WARN if one.level.last_error else Tone.TEXT),
 )
-WIDTHS: Final = (120, 230, 120, 54, 92, 92, 86, 86, 84, 70, 50, 92, 80, 240, 180)
+WIDTHS: Final = (120, 150, 120, 54, 92, 92, 86, 86, 84, 70, 50, 92, 80, 240, 180)
+HIDDEN: Final = tuple(place for place, column in enumerate(COLUMNS) if column.header in ("Received", "Sent", "Producer id", "APIs"))
+"""Without these, the table fits a screen of 1366 pixels."""
 
 
 class ConnectionsPage(RosterPage):
@@ -79,6 +81,7 @@ class ConnectionsPage(RosterPage):
             link=lambda one: one.link,
             kind=LinkKind.CONNECTION,
             widths=WIDTHS,
+            hidden=HIDDEN,
             sort=0,
             empty=EmptyState(tr("No connection is open.")),
         )

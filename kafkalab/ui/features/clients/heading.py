@@ -8,11 +8,12 @@ from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry, newest_error
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.error_rules import advice_of, error_words
+from kafkalab.ui.model.error_rules import advice_of, error_words, is_passing
 from kafkalab.ui.model.findings import of_client
 from kafkalab.ui.model.ledger import Scope
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
 from kafkalab.ui.model.why import ErrorOf
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.ledger_focus import diagnose_records
@@ -63,6 +64,5 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
 def _of_error(client_id: str, given: GivenError | None, now_ms: float) -> Diagnosis | None:
     if given is None or now_ms - given.last_ms >= ERROR_IS_NEW_MS:
         return None
-    return Diagnosis(
-        error_words(given), advice_of(given), (NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(client_id, given)),)
-    )
+    why = NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(client_id, given))
+    return Diagnosis(error_words(given), advice_of(given), (why,), Tone.MUTED if is_passing(given) else Tone.WARN)
