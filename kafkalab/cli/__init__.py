@@ -112,6 +112,7 @@ def serve(
     save_requests: Annotated[
         Path | None, typer.Option(metavar="FILE", help="At the end, write the last requests of clients to a .jsonl or .pcapng file.")
     ] = None,
+    overwrite: Annotated[bool, typer.Option("--overwrite", help="Replace the file of --save-requests if it exists.")] = False,
     log_level: LogLevel = "info",
 ) -> None:
     """The cluster without a window. SIGTERM and SIGINT stop it in order."""
@@ -119,7 +120,7 @@ def serve(
     with modules_that_stay():
         from kafkalab.cli.serve import run
 
-    raise typer.Exit(run(read_options("serve", given), takes_orders=orders, traces=trace, requests_file=save_requests))
+    raise typer.Exit(run(read_options("serve", given), takes_orders=orders, traces=trace, requests_file=save_requests, overwrite=overwrite))
 
 
 commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)

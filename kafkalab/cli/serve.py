@@ -10,6 +10,7 @@ import os
 import queue
 import signal
 import sys
+import tempfile
 import textwrap
 import threading
 import time
@@ -35,18 +36,21 @@ EXIT_FAILED: Final = 1
 EXIT_INVALID: Final = 2
 
 
-def run(options: ClusterOptions, *, takes_orders: bool = False, traces: bool = False, requests_file: Path | None = None) -> int:
+def run(
+    options: ClusterOptions, *, takes_orders: bool = False, traces: bool = False, requests_file: Path | None = None, overwrite: bool = False
+) -> int:
     """Run a cluster until a signal arrives; returns the exit status.
 
     :param takes_orders: whether to read commands for the cluster from standard input.
     :param traces: whether to print a line for each request.
     :param requests_file: where the captured requests are written at the end.
+    :param overwrite: whether that file may exist.
     """
     started_at = time.monotonic() - _process_age_s()
     host = ClusterHost(options, has_own_process=True)
     if traces or requests_file is not None:
         host.capture()
-    if requests_file is not None and (complaint := _why_unwritable(requests_file)):
+    if requests_file is not None and (complaint := _why_unwritable(requests_file, overwrite=overwrite)):
         _say(f"kafkalab serve: --save-requests: {complaint}")
         return EXIT_INVALID
     collect_rarely()
@@ -69,7 +73,7 @@ def run(options: ClusterOptions, *, takes_orders: bool = False, traces: bool = F
         host.close()
     if requests_file is not None and host.node_ids:
         try:
-            _log.info("%d rows are written to %s", host.export_requests(requests_file), requests_file)
+            _log.info("%d rows are written to %s", host.export_requests(requests_file, overwrite=overwrite), requests_file)
         except HostError as e:
             _say(f"kafkalab serve: {e}")
             return EXIT_FAILED
@@ -84,15 +88,22 @@ def _traced(host: ClusterHost, traces: bool) -> AbstractContextManager[None]:
     return tracing(host, _print)
 
 
-def _why_unwritable(path: Path) -> str:
+def _why_unwritable(path: Path, *, overwrite: bool) -> str:
     """Checked at the start, so that a mistake does not cost the requests of a whole run."""
     from kafkalab.engine.capture.export import writer_for
 
     try:
         writer_for(path)
+        if not path.parent.is_dir() or path.is_dir():
+            return f"{path} must be a file in a folder that exists."
+        if path.exists() and not overwrite:
+            return f"{path} exists. Give --overwrite to replace it, or another name."
+        tempfile.TemporaryFile(dir=path.resolve().parent).close()
     except ValueError as e:
         return str(e)
-    return "" if path.parent.is_dir() and not path.is_dir() else f"{path} must be a file in a folder that exists."
+    except OSError as e:
+        return f"{path} cannot be written: {e.strerror or e}."
+    return ""
 
 
 def _serve(host: ClusterHost, started_at: float, ends: queue.SimpleQueue[int | None], orders: bool) -> None:

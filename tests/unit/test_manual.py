@@ -81,6 +81,7 @@ def test_the_window_takes_the_options_of_serve_but_those_for_a_terminal() -> Non
         "--orders",
         "--trace",
         "--save-requests",
+        "--overwrite",
     }
 
 

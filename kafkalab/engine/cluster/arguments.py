@@ -12,7 +12,7 @@ SHOWN_MAX: Final = 80
 _EXPECTED: Final = translatable("{name} must be of the type {kind}, not {value}.")
 
 
-def check_types(refusal: type[HostError], kind: type | UnionType, **arguments: object) -> None:
+def check_types(refusal: type[HostError], kind: type | UnionType, /, **arguments: object) -> None:
     """Raise ``refusal`` for the first argument that is not of this type. A flag is no number."""
     for name, value in arguments.items():
         if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):

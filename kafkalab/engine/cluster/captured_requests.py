@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.cluster.arguments import check_types
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.names import UnknownName, api_named
@@ -40,7 +41,8 @@ class CapturedRequests:
         if isinstance(size_mb, bool) or not isinstance(size_mb, int | float) or not 0 <= size_mb <= CAPTURE_MB_MAX:
             text = translatable("The size of the capture was {size}; it can be 0 to {most} MB.")
             raise CaptureRefused(text.format(size=repr(size_mb), most=CAPTURE_MB_MAX))
-        self._ring.configure(round(size_mb * 1_000_000), of_nodes=bool(nodes))
+        check_types(CaptureRefused, bool, nodes=nodes)
+        self._ring.configure(round(size_mb * 1_000_000), of_nodes=nodes)
         for runner in self._supervisor.live_runners():
             runner.set_capture(self._ring.settings)
         self._findings.follow_capture()
@@ -66,6 +68,9 @@ class CapturedRequests:
         from kafkalab.engine.capture.history import RequestHistory
         from kafkalab.engine.capture.query import InvalidRequestFilter, parse_filter
 
+        check_types(CaptureRefused, str | None, client=client, topic=topic, group=group)
+        check_types(CaptureRefused, str, where=where)
+        check_types(CaptureRefused, bool, connections=connections)
         try:
             api_key, wanted = None if api is None else api_named(api), parse_filter(where)
         except (InvalidRequestFilter, UnknownName) as e:
@@ -80,19 +85,28 @@ class CapturedRequests:
             and api_key in (None, row.api_key)
             and client in (None, row.client_id)
             and (topic is None or topic in row.topics)
-            and (group is None or group in row.groups)
+            and (group is None or group in row.concerned_groups)
         )
 
-    def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None) -> int:
+    def export_requests(self, path: str | os.PathLike[str], rows: Iterable[Row] | None = None, *, overwrite: bool = False) -> int:
         """Write rows, by default all, as JSON Lines (``.jsonl``) or for Wireshark (``.pcapng``). Returns their number.
 
-        :raises HostError: for another ending, or when the file cannot be written.
+        :param overwrite: replace the file if it exists.
+        :raises HostError: for another ending, or when the file exists or cannot be written.
         """
         from kafkalab.engine.capture.export import export_rows
+        from kafkalab.engine.capture.row import Row
 
+        check_types(CaptureRefused, str | os.PathLike, path=path)
+        check_types(CaptureRefused, Iterable | None, rows=rows)
+        check_types(CaptureRefused, bool, overwrite=overwrite)
         chosen = self.requests(connections=True) if rows is None else list(rows)
+        for row in chosen:
+            check_types(CaptureRefused, Row, row=row)
         try:
-            export_rows(chosen, Path(path))
+            export_rows(chosen, Path(path), replaces=overwrite)
+        except FileExistsError:
+            raise HostError(translatable("{path} exists. Give overwrite=True to replace it, or another name.").format(path=path)) from None
         except ValueError as e:
             raise CaptureRefused(*e.args) from None
         except OSError as e:
@@ -109,6 +123,7 @@ class CapturedRequests:
 
         :param sync: have the nodes hand over their newest rows first. They do so by themselves ten times a second.
         """
+        check_types(CaptureRefused, Cursor, cursor=cursor)
         if sync:
             self.flush_telemetry()
         return self._ring.read(cursor)

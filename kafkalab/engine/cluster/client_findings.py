@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from kafkalab.engine.cluster.arguments import check_types
 from kafkalab.engine.cluster.captured_requests import CapturedRequests, CaptureRefused
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.names import nearest
@@ -23,6 +24,7 @@ class ClientFindings(CapturedRequests):
         :param kind: such as ``max-poll-interval``.
         :raises HostError: for an unknown kind, with the nearest; or when capturing is off.
         """
+        check_types(CaptureRefused, str | None, client=client, group=group, kind=kind)
         if kind is not None:
             from kafkalab.engine.findings.kinds import DIAGNOSES
 
@@ -39,6 +41,7 @@ class ClientFindings(CapturedRequests):
 
     def requests_of(self, finding: Finding) -> list[Row]:
         """The requests that prove a finding, as far as they are still captured."""
+        check_types(CaptureRefused, Finding, finding=finding)
         return [row for row in self.requests(connections=True) if row.id in finding.request_ids]
 
     def clear_findings(self) -> None:

@@ -164,8 +164,8 @@ def test_the_number_of_log_directories_can_be_chosen(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such signals")
 def test_requests_are_traced_and_saved(tmp_path: Path) -> None:
-    saved = tmp_path / "requests.jsonl"
-    with serve("--port", "0", "--brokers", "1", "--controllers", "1", "--trace", "--save-requests", str(saved)) as process:
+    (saved := tmp_path / "requests.jsonl").write_text("an earlier run")
+    with serve("--port", "0", "--brokers", "1", "--controllers", "1", "--trace", "--save-requests", str(saved), "--overwrite") as process:
         try:
             ready = READY.fullmatch(until_ready(process)[-1])
             assert ready is not None and process.stdout is not None
@@ -181,7 +181,11 @@ def test_requests_are_traced_and_saved(tmp_path: Path) -> None:
     assert process.returncode == 0
 
 
-@pytest.mark.parametrize(("name", "complaint"), [("requests.txt", "must end with"), ("absent/requests.jsonl", "a folder that exists")])
+@pytest.mark.parametrize(
+    ("name", "complaint"),
+    [("requests.txt", "must end with"), ("absent/requests.jsonl", "a folder that exists"), ("records.jsonl", "Give --overwrite")],
+)
 def test_a_file_for_requests_that_cannot_be_written_is_refused_at_the_start(name: str, complaint: str, tmp_path: Path) -> None:
+    (tmp_path / "records.jsonl").write_text("{}")
     with serve("--port", "0", "--save-requests", str(tmp_path / name)) as process:
         assert complaint in process.communicate(timeout=60)[1] and process.returncode == 2
