@@ -24,6 +24,8 @@ from kafkalab.ui.model.attachment import Attachment
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.attached.host import AttachedCluster
     from kafkalab.engine.cluster.command import Call
+    from kafkalab.engine.log.cells import Cells
+    from kafkalab.engine.log.pieces import LogPiece
     from kafkalab.engine.telemetry.hub import HubSubscription
     from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
 
@@ -127,6 +129,14 @@ class RestartableHost(ForwardedCommands):
     def read_requests(self, cursor: Cursor) -> RingUpdate:
         """What was captured since a cursor."""
         return self.running().read_requests(cursor)
+
+    def read_cells(self, node_id: int, topic: str, partition: int, first_offset: int, end_offset: int) -> Cells:
+        """The records of a few offsets of a replica."""
+        return self.running().read_cells(node_id, topic, partition, first_offset, end_offset)
+
+    def read_batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
+        """The batch of a replica that covers an offset."""
+        return self.running().read_batch(node_id, topic, partition, offset)
 
     @property
     def bootstrap_servers(self) -> str:
