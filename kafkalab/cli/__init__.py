@@ -22,6 +22,7 @@ from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
 from kafkalab.cli.record_files import add_record_files
+from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
 from kafkalab.engine.cluster.processes.log_format import log_to_stderr
 from kafkalab.engine.common.missing_parts import require_window
 
@@ -113,6 +114,8 @@ def serve(
         Path | None, typer.Option(metavar="FILE", help="At the end, write the last requests of clients to a .jsonl or .pcapng file.")
     ] = None,
     overwrite: Annotated[bool, typer.Option("--overwrite", help="Replace the file of --save-requests if it exists.")] = False,
+    record: RecordFile = None,
+    record_contents: RecordContents = True,
     log_level: LogLevel = "info",
 ) -> None:
     """The cluster without a window. SIGTERM and SIGINT stop it in order."""
@@ -120,7 +123,8 @@ def serve(
     with modules_that_stay():
         from kafkalab.cli.serve import run
 
-    raise typer.Exit(run(read_options("serve", given), takes_orders=orders, traces=trace, requests_file=save_requests, overwrite=overwrite))
+    options = with_recording("serve", read_options("serve", given), record, record_contents)
+    raise typer.Exit(run(options, takes_orders=orders, traces=trace, requests_file=save_requests, overwrite=overwrite))
 
 
 commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)

@@ -14,6 +14,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_options
 from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, cannot_run, fail, prepare
+from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
 
 if TYPE_CHECKING:
     from kafkalab.testing.audit.faults import Fault
@@ -44,6 +45,8 @@ def audit(
     strict: Annotated[bool, typer.Option("--strict", help="A warning among the findings fails a case.")] = False,
     json: Annotated[Path | None, typer.Option("--json", metavar="FILE", help="Write the report as JSON; - is standard output.")] = None,
     junit: Annotated[Path | None, typer.Option("--junit", metavar="FILE", help="Write it as JUnit XML; - is standard output.")] = None,
+    record: RecordFile = None,
+    record_contents: RecordContents = True,
 ) -> None:
     """Run a command under each standard fault in turn, and report whether it recovers. It finds its cluster as under exec.
 
@@ -59,6 +62,7 @@ def audit(
         fail("audit", "--json and --junit cannot write to the same place.", EXIT_USAGE)
     # A single combined controller would go down with its broker, and take the whole cluster along.
     options, templates = prepare("audit", given, command, env, controllers=3 if given["combined"] else 1)
+    options = with_recording("audit", options, record, record_contents)
     from kafkalab.engine.cluster.processes.collector import collect_rarely
     from kafkalab.testing.audit.faults import faults_named
     from kafkalab.testing.audit.feed import parse_feed
@@ -123,6 +127,13 @@ def _run(setup: AuditSetup, faults: Sequence[Fault], report: Report, say: Callab
         report.error = cannot_run(setup.command, e)
         return EXIT_CANNOT_RUN
     say(f"\n{report.summary}")
+    if (record := setup.options.record) is not None and record.path is not None:
+        from kafkalab.engine.recording.file import opening_line, path_of_part
+
+        failed = [case.name for case in report.cases if case.verdict is AuditVerdict.FAILED]
+        say(f"Recordings: {path_of_part(record.path, '*')}")
+        for name in failed:
+            say(f"  {opening_line(path_of_part(record.path, name))}")
     if not any(case.run and case.run.strike for case in report.cases):
         report.error = "No fault was applied, so nothing is known about how the program recovers."
         return EXIT_NOT_AUDITED

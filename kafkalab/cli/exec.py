@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_options, takes_cluster_options
+from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.options import ClusterOptions
@@ -27,7 +28,9 @@ Variables = Annotated[
 
 
 @takes_cluster_options
-def execute(given: Given, command: Command, env: Variables = None) -> None:
+def execute(
+    given: Given, command: Command, env: Variables = None, record: RecordFile = None, record_contents: RecordContents = True
+) -> None:
     """Run a command with a cluster of its own in KAFKA_BOOTSTRAP_SERVERS, and end with its exit status.
 
     Here the defaults are one broker, one controller, free ports and a temporary folder.
@@ -36,6 +39,7 @@ def execute(given: Given, command: Command, env: Variables = None) -> None:
     from kafkalab.engine.cluster.processes.collector import collect_rarely
 
     options, templates = prepare("exec", given, command, env, brokers=1, controllers=1)
+    options = with_recording("exec", options, record, record_contents, os.path.basename(command[0]))
     from kafkalab.testing.execution import Execution
 
     collect_rarely()

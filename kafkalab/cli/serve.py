@@ -48,7 +48,7 @@ def run(
     """
     started_at = time.monotonic() - _process_age_s()
     host = ClusterHost(options, has_own_process=True)
-    if traces or requests_file is not None:
+    if traces or requests_file is not None or options.record is not None:
         host.capture()
     if requests_file is not None and (complaint := _why_unwritable(requests_file, overwrite=overwrite)):
         _say(f"kafkalab serve: --save-requests: {complaint}")

@@ -28,6 +28,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     parser.addini("kafkalab_secure", "KafkaLab: clients need TLS and a login", type="bool", default=False)
     parser.addini("kafkalab_kafka_version", "KafkaLab: clients are offered only the API versions of this release, such as 3.6")
     parser.addini("kafkalab_fresh", "KafkaLab: a new cluster for each test, instead of a reset one", type="bool", default=False)
+    parser.addini("kafkalab_recordings", "KafkaLab: the folder for the recordings of failed tests (in pytest's cache), or 'off'")
     # pytest rewrites the asserts in every module of a plugin's distribution, and has no public way to decline. Rewriting the
     # engine takes seconds in each new environment.
     getattr(pluginmanager.rewrite_hook, "_must_rewrite", set()).discard("kafkalab")
@@ -38,10 +39,10 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 @pytest.fixture(scope="session")
-def _kafkalab_pool() -> Iterator[LabPool]:
+def _kafkalab_pool(request: pytest.FixtureRequest) -> Iterator[LabPool]:
     from kafkalab.testing.pool import LabPool
 
-    pool = LabPool()
+    pool = LabPool(is_recorded=_is_recorded(request.config))
     yield pool
     pool.close()
 
@@ -59,7 +60,7 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
             options |= {**marker.kwargs, "config": {**options["config"], **(marker.kwargs.get("config") or {})}}
         # A reset would delete the records in a given folder, and an idle cluster would keep a given port from other tests.
         is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or options.get("data_dir") or options.get("port")
-        lab = start_lab(options) if is_fresh else _kafkalab_pool.take(options)
+        lab = start_lab(options, is_recorded=_is_recorded(request.config)) if is_fresh else _kafkalab_pool.take(options)
     if options.get("data_dir") is not None:
         request.addfinalizer(lab.close)
     else:
@@ -74,7 +75,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
     from kafkalab.testing.pool import discard, start_lab
 
     with _explained():
-        lab = start_lab(_ini_options(request.config))
+        lab = start_lab(_ini_options(request.config), is_recorded=_is_recorded(request.config))
     request.addfinalizer(lambda: discard(lab))
     with _variables(request.config, lab):
         yield lab
@@ -87,7 +88,13 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     if report.when == "call" and report.failed and (used := _labs_of(item)):
         from kafkalab.testing.report import failure_report
 
-        report.sections += [(name, failure_report(lab, call.start * 1000, is_shared=name == "kafkalab_session")) for name, lab in used]
+        for name, lab in used:
+            lines = [failure_report(lab, call.start * 1000, is_shared=name == "kafkalab_session")]
+            if _is_recorded(item.config):
+                from kafkalab.testing.failed_tests import leave_recording
+
+                lines += leave_recording(lab, item, call, name)
+            report.sections.append((name, "\n".join(lines)))
 
 
 @pytest.hookimpl(trylast=True)
@@ -114,6 +121,10 @@ def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
 
     # A project may have a fixture of its own with one of the names.
     return [(name, lab) for name, lab in used if isinstance(lab, Lab)]
+
+
+def _is_recorded(config: pytest.Config) -> bool:
+    return bool(config.getini("kafkalab_recordings") != "off")
 
 
 def _ini_options(config: pytest.Config) -> dict[str, Any]:

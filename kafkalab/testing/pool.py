@@ -18,9 +18,10 @@ IDLE_MAX: Final = 3
 """How many clusters with different options are kept; each has threads and open files."""
 
 
-def start_lab(options: Options) -> ReusableLab:
+def start_lab(options: Options, *, is_recorded: bool = False) -> ReusableLab:
     """A new cluster.
 
+    :param is_recorded: as for :meth:`ReusableLab.prepare`.
     :raises ValueError: when an option is unknown.
     """
     known = [*inspect.signature(Lab).parameters, "topics"]
@@ -32,14 +33,15 @@ def start_lab(options: Options) -> ReusableLab:
         given = [f"{name}:{partitions}" for name, partitions in given.items()]
     topics = [parse_topic(text) for text in (given.split() if isinstance(given, str) else given)]
     lab = ReusableLab(**arguments)
-    lab.prepare(topics)
+    lab.prepare(topics, is_recorded=is_recorded)
     return lab
 
 
 class LabPool:
     """Keeps the clusters that were used last."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_recorded: bool = False) -> None:
+        self._is_recorded = is_recorded
         self._idle: list[tuple[Options, ReusableLab]] = []
 
     def take(self, options: Options) -> ReusableLab:
@@ -51,7 +53,7 @@ class LabPool:
             if is_clean:
                 return lab
             discard(lab)
-        return start_lab(options)
+        return start_lab(options, is_recorded=self._is_recorded)
 
     def give_back(self, options: Options, lab: ReusableLab) -> None:
         """Keep a cluster for the next test with these options."""

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from typing import Final, TypeVar
 
 from kafkalab.engine.client.client import GROUP_KEY, TRANSACTION_KEY
@@ -12,9 +14,11 @@ from kafkalab.engine.cluster.host import READY_TIMEOUT_S
 from kafkalab.engine.cluster.lab import Lab
 from kafkalab.engine.cluster.new_topics import NewTopic
 from kafkalab.engine.cluster.nodes.node_supervisor import RunState
+from kafkalab.engine.cluster.options import RecordOptions
 from kafkalab.engine.cluster.processes.child_process import ChildEnded
 from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey, TransactionKey
+from kafkalab.engine.telemetry.ring import Cursor
 from kafkalab.testing.baseline import Baseline, has_applied, idle_offset, read_baseline, read_usage, restore
 
 T = TypeVar("T")
@@ -31,8 +35,13 @@ class ReusableLab(Lab):
     _first_runners: list[object]
     _capture_bytes: int
 
-    def prepare(self, topics: Iterable[NewTopic]) -> None:
-        """Start the cluster, create the internal topics and these, and remember that state."""
+    def prepare(self, topics: Iterable[NewTopic], *, is_recorded: bool = False) -> None:
+        """Start the cluster, create the internal topics and these, and remember that state.
+
+        :param is_recorded: keep a recording in memory for :meth:`save_failure`, unless the lab writes a file anyway.
+        """
+        if is_recorded and self._record is None:
+            self._record = RecordOptions(path=None, source="pytest")
         self.start()
         try:
             # A client that finds no coordinator waits up to a second before it asks again.
@@ -70,7 +79,25 @@ class ReusableLab(Lab):
         self.capture(self._capture_bytes / 1_000_000)
         self.clear_findings()
         self.clear_requests()
+        if self._recorder is not None:
+            self._recorder.forget_past()
         return True
+
+    def save_failure(self, path: Path, title: str, detail: str) -> str:
+        """Mark a failure and save the recording. Returns the command line that opens it.
+
+        :raises RecordingError: when the file cannot be written.
+        """
+        assert self._recorder is not None and self._record is not None, "the lab is recorded"
+        from kafkalab.engine.recording.file import opening_line, save_recording
+
+        self.note_failure(title, detail)
+        if self._record.path is not None:
+            return opening_line(self._record.path)
+        recording = self._recorder.snapshot()
+        recording.about = replace(recording.about, title=title)
+        save_recording(path, recording, self.read_requests(Cursor()))
+        return opening_line(path, ((recording.about.failure_ms or recording.end_ms) - recording.start_ms) / 1000)
 
     def catch_up(self) -> None:
         """Have the diagnoses read what clients have done so far, so that its findings do not count for the next test."""

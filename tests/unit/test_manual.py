@@ -82,6 +82,9 @@ def test_the_window_takes_the_options_of_serve_but_those_for_a_terminal() -> Non
         "--trace",
         "--save-requests",
         "--overwrite",
+        "--record",
+        "--record-contents",
+        "--no-record-contents",
     }
 
 

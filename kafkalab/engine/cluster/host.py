@@ -27,9 +27,7 @@ from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.client.topics import create_topic, delete_topic, write_first
 from kafkalab.engine.cluster.admin import AdminClient
 from kafkalab.engine.cluster.broker_removal import BrokerRemoval
-from kafkalab.engine.cluster.client_findings import ClientFindings
 from kafkalab.engine.cluster.command import BY_YOU
-from kafkalab.engine.cluster.commands import ClusterCommands
 from kafkalab.engine.cluster.data_folder.absent_brokers import find_absent_brokers
 from kafkalab.engine.cluster.data_folder.kafka_folder import find_kafka_node, keeping_records, tell_of_kafka_node
 from kafkalab.engine.cluster.data_folder.own_files import delete_node_files
@@ -62,6 +60,7 @@ from kafkalab.engine.cluster.plan.layout import (
 from kafkalab.engine.cluster.plan.ports import accepts_connections
 from kafkalab.engine.cluster.plan.reach import reach_of, warning_of_reach
 from kafkalab.engine.cluster.plan.settings import node_settings
+from kafkalab.engine.cluster.recorded_commands import RecordedCommands
 from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.engine.cluster.secure.users import set_passwords
 from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
@@ -109,7 +108,7 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 """The host's lock in the folder of a node of Apache Kafka, which ignores this file."""
 
 
-class LocalCluster(ClusterCommands, ClientFindings):
+class LocalCluster(RecordedCommands):
     """A cluster on this machine. Each name without an underscore is public API, as a member of :class:`kafkalab.Lab`.
 
     :param has_own_process: the process runs nothing but the cluster.
@@ -129,6 +128,7 @@ class LocalCluster(ClusterCommands, ClientFindings):
     ) -> None:
         options = options if options is not None else ClusterOptions()
         self._options: Final = options
+        self._record = options.record
         self._listeners = options.check()
         self._settings = node_settings(options.config, options.brokers)
         self.hub: Final = TelemetryHub()
@@ -177,6 +177,8 @@ class LocalCluster(ClusterCommands, ClientFindings):
             if unheeded := settings_without_effect(self._settings):
                 _log.warning(warning_of(unheeded))
             cluster = self._prepare()
+            if self._record is not None:
+                self._start_recording(self._record, self.hub, cluster)
             if warning := warning_of_reach(cluster, self._listeners.protocols):
                 _log.warning(warning)
             if absent := find_absent_brokers(self.data_dir, cluster):
@@ -284,6 +286,10 @@ class LocalCluster(ClusterCommands, ClientFindings):
             self._closing.set()
         self._event_log.is_cluster_stopping = True
         self._findings.stop()
+        if self._recorder is not None:
+            # Before the nodes stop, so that the recording's last moment shows the cluster as its users left it.
+            self.flush_telemetry()
+            self._recorder.close()
         self._supervisor.stop_all()
         self._event_log.close()
         if self._dir_lock is not None:

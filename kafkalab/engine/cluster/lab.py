@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Final, Self
 
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
-from kafkalab.engine.cluster.options import ClusterOptions, Isolation
+from kafkalab.engine.cluster.options import ClusterOptions, Isolation, RecordOptions
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.ring import CAPTURE_MB
 
 # The undocumented members of version 0.1.0, by where they are now.
@@ -42,6 +43,8 @@ class Lab(LocalCluster):
     :param secure: TLS, users and the authorizer; :meth:`client_config` has what a client needs. None is as at the folder's last start.
     :param kafka_version: offer clients only the APIs and versions of this release, such as ``"2.8"`` or ``"3.x"``.
     :param capture_mb: the memory for the requests that :meth:`requests` returns; 0 captures none.
+    :param record: a file for ``kafkalab open``, such as ``run.kafkalab``, which is written as the cluster runs.
+    :param record_contents: False leaves the keys, values and headers of records out of that file.
     """
 
     def __init__(
@@ -61,6 +64,8 @@ class Lab(LocalCluster):
         secure: bool | None = None,
         kafka_version: str | None = None,
         capture_mb: float = CAPTURE_MB,
+        record: str | os.PathLike[str] | None = None,
+        record_contents: bool = True,
     ) -> None:
         super().__init__(
             ClusterOptions(
@@ -77,6 +82,7 @@ class Lab(LocalCluster):
                 log_dirs=log_dirs,
                 secure=secure,
                 kafka_version=None if kafka_version is None else str(kafka_version),
+                record=None if record is None else RecordOptions(path=Path(record).absolute(), source="Lab", has_contents=record_contents),
             )
         )
         self.capture(capture_mb)
@@ -86,6 +92,9 @@ class Lab(LocalCluster):
         return self
 
     def __exit__(self, *exc: object) -> None:
+        if exc and isinstance(exc[0], type) and issubclass(exc[0], Exception):
+            # Only the name: a message may quote records or passwords.
+            self.note_failure(translatable("the script"), exc[0].__name__)
         self.close()
 
     def start(self, timeout: float = READY_TIMEOUT_S) -> None:

@@ -22,6 +22,18 @@ ISOLATIONS: Final[tuple[str, ...]] = ("thread", "process")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RecordOptions:
+    """How a cluster without a window is recorded."""
+
+    path: Path | None
+    """None keeps the recording in memory."""
+    source: str
+    title: str = ""
+    has_contents: bool = True
+    """Whether the file has the keys, values and headers of records."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterOptions:
     """The same for the command line, the window and :class:`kafkalab.Lab`."""
 
@@ -54,6 +66,7 @@ class ClusterOptions:
     """Created before the cluster is ready, unless they exist."""
     kafka_version: str | None = None
     """Clients are offered only the APIs and versions of this release of Kafka, such as ``2.8`` or ``3.x``."""
+    record: RecordOptions | None = None
 
     def check(self) -> ListenerPlans:
         """Check everything that does not depend on the nodes in the data folder; returns the planned listeners.

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from kafkalab.testing.audit.faults import Fault
 from kafkalab.testing.audit.trial import AuditSetup, TrialPlan, run_once
-from kafkalab.testing.audit.verdicts import AuditVerdict, Case, api_to_strike, judge, judge_baseline, not_applicable
+from kafkalab.testing.audit.verdicts import NO_FAULT, AuditVerdict, Case, api_to_strike, judge, judge_baseline, not_applicable
 
 
 def audit_cases(setup: AuditSetup, faults: Sequence[Fault], interrupted: threading.Event, *, is_strict: bool = False) -> Iterator[Case]:
@@ -16,7 +16,7 @@ def audit_cases(setup: AuditSetup, faults: Sequence[Fault], interrupted: threadi
 
     :param is_strict: a warning among its findings fails a case.
     """
-    baseline = run_once(setup, None, interrupted)
+    baseline = run_once(_recorded_as(setup, NO_FAULT), None, interrupted)
     first = judge_baseline(baseline)
     yield _failed_by_warning(first) if is_strict else first
     if first.verdict is AuditVerdict.FAILED:
@@ -24,9 +24,21 @@ def audit_cases(setup: AuditSetup, faults: Sequence[Fault], interrupted: threadi
     for fault in faults:
         api = api_to_strike(fault, baseline)
         case = (
-            not_applicable(fault) if api is None else judge(fault, run_once(setup, TrialPlan(fault, api, baseline), interrupted), baseline)
+            not_applicable(fault)
+            if api is None
+            else judge(fault, run_once(_recorded_as(setup, fault.name), TrialPlan(fault, api, baseline), interrupted), baseline)
         )
         yield _failed_by_warning(case) if is_strict else case
+
+
+def _recorded_as(setup: AuditSetup, name: str) -> AuditSetup:
+    """Each run has a new cluster, and so a file of its own."""
+    record = setup.options.record
+    if record is None or record.path is None:
+        return setup
+    from kafkalab.engine.recording.file import path_of_part
+
+    return replace(setup, options=replace(setup.options, record=replace(record, path=path_of_part(record.path, name), title=name)))
 
 
 def _failed_by_warning(case: Case) -> Case:

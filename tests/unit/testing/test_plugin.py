@@ -11,9 +11,13 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.faults.as_test import as_test
+from kafkalab.engine.recording.file import open_recording
+from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.engine.telemetry.rules import Rule
+from tests.unit.engine.recording.samples import rows_of
 
 ROOT = Path(__file__).parents[3]
+RECORDED = (CommandGiven, FailureNoted)
 INI = """
 [pytest]
 kafkalab_topics = audit:2
@@ -98,9 +102,19 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
     assert re.search(r"rule (\d+): Hold Produce: once; hits: 1\nclient shop\\x1b: Produce is still held by rule \1\n", printed), printed
     assert "topic audit: high watermarks [0, 0]" in printed
 
+    (left,) = tmp_path.rglob("*.kafkalab")
+    recording = open_recording(left)
+    line = re.search(rf"^recording: kafkalab open .*{left.name}.? --at \+([\d.]+)$", printed, re.MULTILINE)
+    assert line and recording.start_ms + float(line[1]) * 1000 == pytest.approx(recording.about.failure_ms, abs=1.01), printed
+    told = [event.text if isinstance(event, CommandGiven) else event.title for event in recording.events() if isinstance(event, RECORDED)]
+    assert told[-1] == "test_it.py::test_failing" and "Create topic orders" not in told
+    writes = [row for row in rows_of(recording) if row.api == "Produce"]
+    assert "MESSAGE_TOO_LARGE" in [row.error for row in writes] and not writes[-1].is_finished
+
 
 def test_a_failed_test_is_told_its_own_findings(tmp_path: Path) -> None:
-    printed = run_pytest(tmp_path, FINDINGS)
+    printed = run_pytest(tmp_path, FINDINGS, "-o", "kafkalab_recordings=kept")
+    assert len(list((tmp_path / "kept").iterdir())) == 4, printed
     reports = re.split(r"_+ test_it\[(.*?)\] _+", printed)[1:]
     assert reports[::2] == ["first", "second"], printed
     for client, report in zip(reports[::2], reports[1::2], strict=True):
@@ -120,7 +134,8 @@ def test_rules_are_copied_as_tests_that_run(tmp_path: Path) -> None:
     for name, own in rules.items():
         source = re.sub(r"raise NotImplementedError.*", lambda _: filled_in, as_test(own))
         (tmp_path / f"test_{name}.py").write_text(source, encoding="utf-8")
-    printed = run_pytest(tmp_path, as_test(rules["failed"]).encode("ascii", "backslashreplace").decode())
+    printed = run_pytest(tmp_path, as_test(rules["failed"]).encode("ascii", "backslashreplace").decode(), "-o", "kafkalab_recordings=off")
+    assert not list(tmp_path.rglob("*.kafkalab"))
     assert "1 failed, 2 passed in" in printed and "Run your producer or consumer here." in printed, printed
 
 

@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+import io
 import uuid
+from pathlib import Path
 from typing import Any
 
 from msgspec import inspect
 
+from kafkalab.engine.capture.history import RequestHistory
+from kafkalab.engine.capture.row import Row
 from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.engine.recording.blocks import Block, read_blocks
 from kafkalab.engine.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, type_of
+from kafkalab.engine.recording.file import FIRST_LINE
 from kafkalab.engine.recording.frames import Frame
 from kafkalab.engine.recording.recording import Recording
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
@@ -61,6 +67,17 @@ def recording_of(*frames: Frame) -> Recording:
     for frame in frames:
         recording.add(*frame)
     return recording
+
+
+def rows_of(recording: Recording) -> list[Row]:
+    history = RequestHistory()
+    for _ in range(2):
+        history.update(recording.read_requests(history.cursor))
+    return history.all_rows()
+
+
+def blocks_of(path: Path) -> list[Block]:
+    return list(read_blocks(io.BytesIO(path.read_bytes().removeprefix(FIRST_LINE))))
 
 
 def last_levels(recording: Recording) -> dict[Any, Any]:

@@ -1,7 +1,6 @@
 from __future__ import annotations
 
 import errno
-import io
 import random
 from dataclasses import replace
 from pathlib import Path
@@ -9,15 +8,13 @@ from typing import Any
 
 import pytest
 
-from kafkalab.engine.capture.history import RequestHistory
 from kafkalab.engine.capture.packing import Rare, pack, unpack
 from kafkalab.engine.capture.partitions import partitions_of
-from kafkalab.engine.capture.row import Row
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.recording import file, growing_file
 from kafkalab.engine.recording.about import About
-from kafkalab.engine.recording.blocks import BLOCK_BYTES_MAX, Block, BlockKind, make_block, read_blocks, write_block
+from kafkalab.engine.recording.blocks import BLOCK_BYTES_MAX, Block, BlockKind, make_block, write_block
 from kafkalab.engine.recording.classes import type_of
 from kafkalab.engine.recording.file import FIRST_LINE, RecordingError, is_recording, open_recording, save_recording
 from kafkalab.engine.recording.frames import Frame
@@ -32,14 +29,18 @@ from kafkalab.engine.telemetry.ring import CapturedBatch, Cursor, RequestRing, R
 from kafkalab.engine.telemetry.rules import HeldEnded, HeldField, HeldRequest
 from tests.support.clients.wire import METADATA, fetch, produce
 from tests.unit.engine.capture.rows import chunk_of, fetched, produced
-from tests.unit.engine.recording.samples import START_MS, frame_of_everything, last_levels, offsets, recording_of, sample
+from tests.unit.engine.recording.samples import (
+    START_MS,
+    blocks_of,
+    frame_of_everything,
+    last_levels,
+    offsets,
+    recording_of,
+    rows_of,
+    sample,
+)
 
 KILLED = NodeKilled(at_ms=START_MS, node_id=1, cause="you")
-
-
-@pytest.fixture
-def path(tmp_path: Path) -> Path:
-    return tmp_path / "run.kafkalab"
 
 
 def ring_of(*chunks: RowChunk, capacity_bytes: int = 32_000_000) -> RequestRing:
@@ -47,17 +48,6 @@ def ring_of(*chunks: RowChunk, capacity_bytes: int = 32_000_000) -> RequestRing:
     ring.configure(capacity_bytes, of_nodes=False)
     ring.add(CapturedBatch(1, chunks, {}, {}))
     return ring
-
-
-def rows_of(recording: Recording) -> list[Row]:
-    history = RequestHistory()
-    for _ in range(2):
-        history.update(recording.read_requests(history.cursor))
-    return history.all_rows()
-
-
-def blocks_of(path: Path) -> list[Block]:
-    return list(read_blocks(io.BytesIO(path.read_bytes().removeprefix(FIRST_LINE))))
 
 
 def write(path: Path, *blocks: Block) -> None:

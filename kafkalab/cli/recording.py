@@ -1,0 +1,42 @@
+"""The option ``--record``, defined once for all commands that have it."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from kafkalab.cli.cluster_options import EXIT_USAGE
+
+if TYPE_CHECKING:
+    from kafkalab.engine.cluster.options import ClusterOptions
+
+RecordFile = Annotated[Path | None, typer.Option("--record", metavar="FILE", help="Write a recording (.kafkalab) for kafkalab open.")]
+RecordContents = Annotated[
+    bool, typer.Option("--record-contents/--no-record-contents", help="Whether the recording has the keys and values of records.")
+]
+
+
+def check_record_file(command: str, path: Path | None) -> None:
+    """End the command with a message unless a recording can be written there. A mistake must not show only after a long run."""
+    if path is None:
+        return
+    from kafkalab.engine.recording.file import RecordingError, check_writable
+
+    try:
+        check_writable(path)
+    except RecordingError as e:
+        typer.echo(f"kafkalab {command}: --record: {e}", err=True)
+        raise typer.Exit(EXIT_USAGE) from None
+
+
+def with_recording(command: str, options: ClusterOptions, path: Path | None, has_contents: bool, title: str = "") -> ClusterOptions:
+    """The options of a cluster that is recorded if there is a path."""
+    from kafkalab.engine.cluster.options import RecordOptions
+
+    check_record_file(command, path)
+    if path is None:
+        return options
+    return replace(options, record=RecordOptions(path=path, has_contents=has_contents, source=command, title=title))

@@ -1,0 +1,43 @@
+"""The recording that a failed test leaves."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+import zlib
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.recording.file import SUFFIX, RecordingError
+from kafkalab.testing.reusable_lab import ReusableLab
+
+NAME_LENGTH_MAX: Final = 60
+"""Windows limits a whole path to 260 characters."""
+
+
+def leave_recording(lab: Lab, item: pytest.Item, call: pytest.CallInfo[None], fixture: str) -> list[str]:
+    """Save what the lab of a fixture has recorded, and return the lines for the report."""
+    if not isinstance(lab, ReusableLab):
+        return []
+    name = re.sub(r"[^A-Za-z0-9_]+", "-", item.name)[:NAME_LENGTH_MAX].strip("-")
+    # Tests in other files, long parameters and the other fixture may lead to the same name.
+    checksum = zlib.crc32(f"{item.nodeid} {fixture}".encode(errors="replace"))
+    # Not the exception's message, which may quote records or passwords.
+    failure = "" if call.excinfo is None else call.excinfo.typename
+    try:
+        return [f"recording: {lab.save_failure(_folder(item.config) / f'{name}-{checksum:08x}{SUFFIX}', item.nodeid, failure)}"]
+    except RecordingError as e:
+        return [f"no recording: {e}"]
+    except OSError as e:
+        return [f"no recording: {e.filename} cannot be written: {e.strerror or e}."]
+
+
+def _folder(config: pytest.Config) -> Path:
+    if named := config.getini("kafkalab_recordings"):
+        return Path(config.rootpath, named)
+    # The cache is a plugin, which can be turned off.
+    cache: pytest.Cache | None = getattr(config, "cache", None)
+    return Path(tempfile.mkdtemp(prefix="kafkalab-recording-")) if cache is None else cache.mkdir("kafkalab")

@@ -1,0 +1,127 @@
+"""Recordings of running clusters, live and simulated."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from kafkalab import HostError, Lab
+from kafkalab.engine.capture.partitions import partitions_of
+from kafkalab.engine.recording.file import RecordingError, open_recording
+from kafkalab.engine.recording.recording import Recording
+from kafkalab.engine.telemetry.events import TopicCreated
+from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX
+from kafkalab.engine.telemetry.levels import ReplicaKey, TopicKey
+from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
+from kafkalab.ui.model.cluster import ClusterModel
+from tests.support.clients.wire import Wire, long_poll, produce
+from tests.support.waiting import wait_for
+from tests.unit.engine.recording.samples import blocks_of, last_levels, rows_of
+
+
+def model_of(recording: Recording) -> ClusterModel:
+    model = ClusterModel()
+    for frame in recording.frames():
+        model.apply(*frame)
+    return model
+
+
+def test_a_lab_records_its_events_levels_commands_requests_and_failure(path: Path) -> None:
+    lab = Lab(brokers=1, controllers=1, record=path)
+    reader = lab.hub.open_reader()
+    with pytest.raises(KeyError), lab, Wire(lab.bootstrap_servers, "shop") as wire:
+        lab.create_topic("orders")
+        wire.ask(produce("orders", b"first"))
+        lab.clear_requests()
+        wire.ask(produce("orders", b"second"))
+        with pytest.raises(HostError):
+            lab.set_rack(101, "a")
+        lab.flush_telemetry()
+        events, _, _ = reader.drain(EVENTS_KEPT_MAX)
+        raise KeyError("a secret")
+    opened = open_recording(path)
+    recorded = [event for event in opened.events() if not isinstance(event, CommandGiven | FailureNoted)]
+    assert opened.warning == "" and recorded[: len(events)] == events
+    given = [event.text for event in opened.events() if isinstance(event, CommandGiven)]
+    assert given == ["Create topic orders", "Put controller 101 into rack a"]
+    assert [event.detail for event in opened.events(until_ms=opened.about.failure_ms) if isinstance(event, FailureNoted)] == ["KeyError"]
+    assert last_levels(opened)[ReplicaKey(1, "orders", 0)].log_end_offset == 2
+    values = [record.value for row in rows_of(opened) for part in partitions_of(row) for record in part.records()]
+    assert values == [b"first", b"second"]
+    assert opened.about.cluster_id == lab.cluster_id and not any(node.is_down for node in model_of(opened).nodes.values())
+
+
+def test_a_file_that_is_no_recording_keeps_a_lab_from_starting(path: Path) -> None:
+    path.write_text("a thesis")
+    with pytest.raises(HostError, match="exists and is not a recording"):
+        Lab(brokers=1, controllers=1, record=path).start()
+    assert path.read_text() == "a thesis"
+
+
+@pytest.mark.parametrize("words", [["serve"], ["exec"], ["audit"]])
+def test_commands_refuse_such_a_file_before_they_begin(path: Path, words: list[str]) -> None:
+    path.write_text("a thesis")
+    command = ["--", sys.executable] if words[0] in ("exec", "audit") else []
+    done = subprocess.run(
+        [sys.executable, "-m", "kafkalab", *words, "--record", path, *command], capture_output=True, text=True, check=False
+    )
+    assert (done.returncode, done.stderr) == (
+        2,
+        f"kafkalab {words[0]}: --record: {path} exists and is not a recording. Choose another name.\n",
+    )
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings
+def test_no_secret_is_in_the_file_of_a_secure_cluster(path: Path) -> None:
+    from confluent_kafka import Producer
+
+    with Lab(brokers=1, controllers=1, secure=True, record=path) as lab:
+        lab.capture(nodes=True)
+        with pytest.raises(HostError, match="broker id must be specified"):
+            lab.alter_brokers({"listener.name.other.ssl.key.password": "hunter-two"})
+        producer = Producer(lab.client_config())
+        producer.produce("orders", b"visible")
+        assert producer.flush(60) == 0
+        password = lab.client_config()["sasl.password"]
+        del producer
+    data = b"".join(block.unpack() for block in blocks_of(path))
+    assert b"visible" in data and b"hunter-two" not in data and password.encode() not in data
+
+
+@pytest.mark.thorough
+def test_a_killed_server_leaves_a_file_that_opens(path: Path, tmp_path: Path) -> None:
+    def has_all() -> bool:
+        try:
+            opened = open_recording(path)
+        except RecordingError:
+            return False
+        return any(row.api == "Produce" for row in rows_of(opened)) and TopicKey("orders") in last_levels(opened)
+
+    options = ["--brokers=1", "--controllers=1", "--port=0", "--topic=orders", f"--data-dir={tmp_path / 'data'}", "--no-record-contents"]
+    with subprocess.Popen(
+        [sys.executable, "-m", "kafkalab", "serve", *options, "--record", path], stdout=subprocess.PIPE, text=True
+    ) as server:
+        try:
+            ready = next(line for line in server.stdout if line.startswith("READY"))
+            with Wire(ready.split()[1].removeprefix("bootstrap="), "shop") as wire:
+                wire.ask(produce("orders", b"private"))
+                wire.send(long_poll("orders"))
+                wait_for(has_all, "the write and its topic in the file")
+        finally:
+            server.kill()
+    opened = open_recording(path)
+    assert has_all() and "cut short" in opened.warning and b"private" not in b"".join(block.unpack() for block in blocks_of(path))
+    assert "orders" in [event.topic for event in opened.events() if isinstance(event, TopicCreated)]
+
+
+@pytest.mark.thorough
+def test_exec_records_a_failure_and_names_the_file(path: Path) -> None:
+    command = [sys.executable, "-m", "kafkalab", "exec", "--record", path, "--", sys.executable, "-c", "exit(7)", "--password=hunter-two"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 7 and "kafkalab exec: recording: kafkalab open " in done.stderr
+    assert [event.detail for event in open_recording(path).events() if isinstance(event, FailureNoted)] == ["exit status 7"]
+    assert b"hunter-two" not in b"".join(block.unpack() for block in blocks_of(path))
