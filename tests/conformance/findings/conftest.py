@@ -7,15 +7,39 @@ from collections.abc import Iterator
 import pytest
 
 from kafkalab import Lab
+from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records
 from kafkalab.testing.pool import discard, start_lab
-from tests.support.clients.patients import Patients
+from tests.support.clients.patients import HOUR_MS, PATIENT_NODES, Patients
 
 QUICK_GROUPS = {
+    **PATIENT_NODES,
     "group.initial.rebalance.delay.ms": 0,
     "group.min.session.timeout.ms": 100,
     "group.consumer.min.heartbeat.interval.ms": 100,
     "group.consumer.heartbeat.interval.ms": 100,
 }
+WINDOWS = (
+    (commits.NeverCommits, "COMMITS_WITHIN_MS"),
+    (commits.CommitsEachRecord, "SPACING_MS_MAX"),
+    (connections.MetadataStorm, "WINDOW_MS"),
+    (connections.ReconnectStorm, "WINDOW_MS"),
+    (connections.LoginStorm, "WINDOW_MS"),
+    (connections.LoginStorm, "FAILURES_WINDOW_MS"),
+    (membership.RebalanceLoop, "WINDOW_MS"),
+    (producers.ProducerPerRecord, "WINDOW_MS"),
+    (producers.TinyBatches, "WINDOW_MS"),
+    (reading.OpenTransaction, "SILENT_MS_MAX"),
+    (records.HotPartition, "WINDOW_MS"),
+    (records.HotPartition, "LEVELS_LATE_MS"),
+    (records.TopicByTypo, "CREATION_MS_MAX"),
+)
+
+
+@pytest.fixture
+def wide_windows(monkeypatch: pytest.MonkeyPatch) -> None:
+    """All that a test does falls into one window of each diagnosis, however slow the machine is."""
+    for diagnosis, name in WINDOWS:
+        monkeypatch.setattr(diagnosis, name, HOUR_MS)
 
 
 @pytest.fixture(scope="module")
@@ -26,7 +50,7 @@ def one_broker() -> Iterator[Lab]:
 
 
 @pytest.fixture
-def lab(one_broker: Lab, topic: str) -> Lab:
+def lab(one_broker: Lab, topic: str, wide_windows: None) -> Lab:
     """Without findings, and with the test's topic of one partition."""
     one_broker.create_topic(topic)
     one_broker.clear_findings()

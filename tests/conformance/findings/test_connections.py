@@ -15,29 +15,25 @@ from kafka.errors import KafkaConnectionError
 from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses.connections import FormerLeader, LeakedConnections, LoginStorm, MetadataStorm, ReconnectStorm
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.testing.pool import discard, start_lab
-from tests.support.clients.patients import Patients
+from tests.support.clients.patients import PATIENT_NODES, Patients
 from tests.support.clients.wire import Wire
 from tests.support.clusters.secured_listeners import password_of, server_settings
 from tests.support.waiting import WAIT_S, wait_for
-
-HOUR_MS = 3_600_000
 
 
 @pytest.fixture(scope="module")
 def two_brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     listeners = server_settings(tmp_path_factory.mktemp("keys"), PLAINTEXT="PLAINTEXT", LOGIN="SASL_PLAINTEXT", CONTROLLER="PLAINTEXT")
-    config = {**listeners, "sasl.enabled.mechanisms": "PLAIN", "replica.lag.time.max.ms": 2_000}
+    config = {**listeners, **PATIENT_NODES, "sasl.enabled.mechanisms": "PLAIN"}
     lab = start_lab({"brokers": 2, "controllers": 1, "config": config})
     yield lab
     discard(lab)
 
 
 @pytest.fixture
-def lab(two_brokers: Lab, topic: str, monkeypatch: pytest.MonkeyPatch) -> Lab:
-    """Storms are counted however slow the machine is."""
-    for storm in (MetadataStorm, ReconnectStorm, LoginStorm):
-        monkeypatch.setattr(storm, "WINDOW_MS", HOUR_MS)
+def lab(two_brokers: Lab, topic: str, wide_windows: None) -> Lab:
     two_brokers.create_topic(topic, 1, 2, {"min.insync.replicas": 2})
     two_brokers.clear_findings()
     return two_brokers
@@ -54,16 +50,17 @@ def test_a_look_at_the_topic_for_each_record_is_a_metadata_storm(
     monkeypatch.setattr(MetadataStorm, "HINT_FROM", 20)
     monkeypatch.setattr(MetadataStorm, "WARNING_FROM", 60)
     producer = patients.producer("curious")
-    for _ in range(10):
-        producer.list_topics(topic, WAIT_S)
-    assert not lab.findings()
-    for _ in range(35):
-        producer.list_topics(topic, WAIT_S)
-    (finding,) = lab.findings()
+
+    def look_up(times: int) -> list[Finding]:
+        for _ in range(times):
+            producer.list_topics(topic, WAIT_S)
+        return lab.findings()
+
+    assert not look_up(10)
+    # The library spreads the requests over up to three connections, which are counted apart.
+    (finding,) = look_up(35) or look_up(15)
     assert (finding.kind, finding.setting, finding.is_warning) == ("metadata-storm", "topic.metadata.refresh.interval.ms", False)
-    for _ in range(85):
-        producer.list_topics(topic, WAIT_S)
-    assert lab.findings()[0].is_warning
+    assert look_up(135)[0].is_warning
 
 
 def test_a_client_for_each_task_is_a_storm_of_reconnects_and_logins(lab: Lab, patients: Patients, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -159,23 +156,21 @@ def test_a_producer_over_its_quota_is_throttled(lab: Lab, patients: Patients, to
     assert (finding.client_id, finding.setting) == ("greedy", "producer_byte_rate") and "throttled greedy for up to" in finding.text
 
 
-def test_acks_all_with_min_insync_replicas_1(lab: Lab, patients: Patients, topic: str) -> None:
+def test_acks_all_with_min_insync_replicas_1(topic: str) -> None:
     def write(client_id: str, name: str, acks: str = "all") -> None:
         producer = patients.producer(client_id, acks=acks)
         producer.produce(name, b"order")
         assert producer.flush(WAIT_S) == 0
 
-    leader, follower = lab.create_topic("risky", 1, 2).partitions[0].replicas
-    write("safe", topic)
-    write("hasty", "risky", "1")
-    write("hopeful", "risky")
-    (finding,) = lab.findings()
-    assert (finding.kind, finding.client_id, finding.is_warning) == ("acks-all-one-replica", "hopeful", False)
-    lab.cut(follower, leader)
-    try:
+    with Lab(brokers=2, controllers=1, config=PATIENT_NODES) as lab, Patients(lab, topic) as patients:
+        lab.create_topic(topic, 1, 2, {"min.insync.replicas": 2})
+        leader, follower = lab.create_topic("risky", 1, 2).partitions[0].replicas
+        write("safe", topic)
         write("hasty", "risky", "1")
+        write("hopeful", "risky")
+        (finding,) = lab.findings()
+        assert (finding.kind, finding.client_id, finding.is_warning) == ("acks-all-one-replica", "hopeful", False)
+        lab.stop(follower)
         wait_for(lambda: lab.describe().partition("risky", 0).isr == (leader,), "the follower's leaving the ISR")
         write("hopeful", "risky")
         assert f"only broker {leader} of its 2 replicas was in sync" in lab.findings(client="hopeful")[0].text
-    finally:
-        lab.heal()

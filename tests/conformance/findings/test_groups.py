@@ -6,12 +6,11 @@ import asyncio
 import sys
 import time
 from contextlib import closing
-from functools import partial
 from pathlib import Path
 
 import pytest
 from aiokafka import AIOKafkaConsumer
-from confluent_kafka import TopicPartition
+from confluent_kafka import Consumer, KafkaError, TopicPartition
 from kafka import KafkaConsumer
 
 from kafkalab import Lab
@@ -19,9 +18,9 @@ from kafkalab.engine.findings.diagnoses.commits import NeverCommits
 from kafkalab.engine.findings.diagnoses.membership import MaxPollInterval
 from tests.support.apache import apache_kafka
 from tests.support.clients.consuming import take
-from tests.support.clients.patients import Patients
+from tests.support.clients.patients import HOUR_MS, TIMEOUTS_MS, Patients
 from tests.support.clients.program import Program
-from tests.support.waiting import wait_for
+from tests.support.waiting import WAIT_S, wait_for
 
 
 def consumer_program(patients: Patients, settings: dict[str, object], output: Path) -> Program:
@@ -31,71 +30,113 @@ def consumer_program(patients: Patients, settings: dict[str, object], output: Pa
     return Program([sys.executable, "-c", script], output)
 
 
-@pytest.mark.parametrize(
-    "settings",
-    [{"session_timeout_ms": 1_000}, {"session_timeout_ms": 1_000, "group_instance_id": "pod-1"}],
-    ids=["dynamic", "static"],
-)
+def slowpoke(patients: Patients, timeout_ms: int, **settings: object) -> Consumer:
+    """A member that has polled for the last time. librdkafka allows no session that is longer than the poll interval."""
+    consumer = patients.consumer("slowpoke", max_poll_interval_ms=timeout_ms, session_timeout_ms=timeout_ms, **settings)
+    patients.read_one(consumer)
+    return consumer
+
+
+@pytest.mark.parametrize("settings", [{}, {"group_instance_id": "pod-1"}], ids=["dynamic", "static"])
 def test_a_slow_consumer_is_told_of_the_poll_interval_and_not_of_the_session(
     lab: Lab, patients: Patients, topic: str, settings: dict[str, object]
 ) -> None:
-    patients.write(1)
-    take(patients.consumer("slowpoke", max_poll_interval_ms=1_000, **settings), 1)
-    finding = patients.found("max-poll-interval", polls=False)
-    assert (finding.client_id, finding.group, finding.is_warning, finding.library) == ("slowpoke", topic, True, "librdkafka")
-    assert "did not poll within max.poll.interval.ms (1 s)" in finding.text
-    assert not any("session" in str(one) for one in lab.findings())
+    def scenario(timeout_ms: int) -> None:
+        slowpoke(patients, timeout_ms, **settings)
+        finding = patients.found("max-poll-interval", polls=False)
+        assert (finding.client_id, finding.group, finding.is_warning, finding.library) == ("slowpoke", topic, True, "librdkafka")
+        assert f"did not poll within max.poll.interval.ms ({timeout_ms // 1000} s)" in finding.text
+        assert not any("session" in str(one) for one in lab.findings())
+
+    patients.with_short_session(scenario, falls_silent=bool(settings))
 
 
 def test_the_poll_interval_stands_until_the_consumer_is_back(lab: Lab, patients: Patients, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(MaxPollInterval, "lasts_ms", 1)
-    patients.write(1)
-    take(patients.consumer("slowpoke", max_poll_interval_ms=1_000, session_timeout_ms=1_000), 1)
-    patients.found("max-poll-interval", polls=False)
-    assert [finding.is_over for finding in lab.findings(kind="max-poll-interval")] == [False]
-    wait_for(lambda: patients.poll() or lab.findings(kind="max-poll-interval")[0].is_over, "the end of the finding")
+    def scenario(timeout_ms: int) -> None:
+        slowpoke(patients, timeout_ms)
+        patients.found("max-poll-interval", polls=False)
+        assert [finding.is_over for finding in lab.findings(kind="max-poll-interval")] == [False]
+        patients.found("max-poll-interval", lambda one: one.is_over)
+
+    monkeypatch.setattr(MaxPollInterval, "lasts_ms", 0)
+    patients.with_short_session(scenario)
 
 
-def test_a_slow_consumer_that_closes_at_the_error_is_told_too(lab: Lab, patients: Patients, topic: str) -> None:
-    patients.write(1)
-    consumer = patients.consumer("slowpoke", max_poll_interval_ms=1_000, session_timeout_ms=1_000)
-    take(consumer, 1)
-    wait_for(lambda: lab.requests("LeaveGroup", group=topic) or None, "its leaving")
-    time.sleep(0.3)  # The rest of its slow work.
-    patients.leave(consumer)
-    assert "max-poll-interval" in patients.kinds()
+def test_a_slow_consumer_that_closes_at_the_error_is_told_too(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def scenario(timeout_ms: int) -> None:
+        consumer = slowpoke(patients, timeout_ms)
+        wait_for(lambda: not lab.describe().groups[topic].members, "the end of its membership")
+        time.sleep(0.3)  # The rest of its slow work.
+        patients.leave(consumer)
+        patients.found("max-poll-interval")
+
+    # So that only the closing can lead to the finding.
+    monkeypatch.setattr(MaxPollInterval, "CLOSES_WITHIN_MS", HOUR_MS)
+    patients.with_short_session(scenario)
 
 
 def test_with_the_consumer_protocol_librdkafka_leaves_only_at_its_next_poll(lab: Lab, patients: Patients, topic: str) -> None:
-    patients.write(1)
-    take(patients.consumer("slowpoke", max_poll_interval_ms=1_000, group_protocol="consumer"), 1)
-    time.sleep(2.5)  # Slow work; the library looks at the interval once a second.
-    assert "max.poll.interval.ms (1 s)" in patients.found("max-poll-interval").text
+    consumer = patients.consumer("slowpoke", max_poll_interval_ms=1_000, group_protocol="consumer")
+    patients.read_one(consumer)
+
+    def is_too_slow() -> bool:
+        time.sleep(2.5)  # Slow work; the library looks at the interval once a second.
+        message = consumer.poll(0.5)
+        return message is not None and message.error().code() == KafkaError._MAX_POLL_EXCEEDED
+
+    wait_for(is_too_slow, "the library's error")
+    patients.found("max-poll-interval", lambda one: "max.poll.interval.ms (1 s)" in one.text)
 
 
 def test_a_busy_member_is_too_late_for_a_rebalance(lab: Lab, patients: Patients, topic: str) -> None:
+    def is_told_to_revoke(timeout_ms: int) -> bool:
+        """librdkafka sends no heartbeat once its poll interval is over, so the new member has to come before."""
+        busy = patients.consumer("busy", max_poll_interval_ms=timeout_ms, group_protocol="consumer")
+        wait_for(lambda: patients.poll() or len(busy.assignment()) == 2, "both partitions")
+        lab.clear_requests()
+        polled_s = time.monotonic()
+        patients.consumer("new", group_protocol="consumer")
+
+        def is_told() -> bool:
+            answers = [row.decoded_response for row in lab.requests("ConsumerGroupHeartbeat", "busy")]
+            given = [one for answer in answers if answer and answer.assignment for one in answer.assignment.topic_partitions]
+            return any(len(one.partitions) == 1 for one in given)
+
+        wait_for(lambda: is_told() or (time.monotonic() - polled_s) * 1000 > timeout_ms, "the revocation")
+        return is_told()
+
     lab.add_partitions(topic, 2)
-    patients.write(1)
-    take(patients.consumer("busy", max_poll_interval_ms=1_000, group_protocol="consumer"), 1)
-    patients.consumer("new", group_protocol="consumer")
-    finding = patients.found("max-poll-interval", polls=False)
-    assert finding.client_id == "busy" and "within its rebalance timeout (1 s)" in finding.text
+    for timeout_ms in TIMEOUTS_MS:
+        if is_told_to_revoke(timeout_ms):
+            break
+        patients.close()
+    words = f"within its rebalance timeout ({timeout_ms // 1000} s)"
+    assert patients.found("max-poll-interval", lambda one: words in one.text, polls=False).client_id == "busy"
 
 
 def test_kafka_python_is_told_its_own_name_of_the_poll_interval(lab: Lab, patients: Patients, topic: str) -> None:
     patients.write(1)
-    timeouts = {"max_poll_interval_ms": 1_000, "session_timeout_ms": 1_000, "heartbeat_interval_ms": 100}
+    timeouts = {"max_poll_interval_ms": 1_000, "heartbeat_interval_ms": 100}
     with closing(
         KafkaConsumer(topic, bootstrap_servers=lab.bootstrap_servers, group_id=topic, auto_offset_reset="earliest", **timeouts)
     ) as slow:
-        wait_for(lambda: slow.poll(100) or None, "the record")
+        # In one poll. kafka-python 3.0 may join before it has the topic's metadata, and then joins again. If that second rebalance
+        # ends between two polls, it never takes its assignment.
+        assert slow.poll(WAIT_S * 1000)
         finding = patients.found("max-poll-interval")
     assert finding.setting == "max_poll_interval_ms" and "Raise max_poll_interval_ms" in finding.advice
 
 
 def test_aiokafka_is_told_of_the_poll_interval_when_it_comes_back(lab: Lab, patients: Patients, topic: str) -> None:
     async def consume() -> None:
-        settings = {"max_poll_interval_ms": 300, "heartbeat_interval_ms": 100, "auto_offset_reset": "earliest"}
+        settings = {
+            "max_poll_interval_ms": 300,
+            "session_timeout_ms": 30_000,
+            "heartbeat_interval_ms": 100,
+            "auto_offset_reset": "earliest",
+        }
         async with AIOKafkaConsumer(topic, bootstrap_servers=lab.bootstrap_servers, group_id=topic, **settings) as slow:
             await slow.getone()
             await asyncio.to_thread(wait_for, lambda: lab.requests("LeaveGroup", group=topic) or None, "its leaving")
@@ -107,42 +148,61 @@ def test_aiokafka_is_told_of_the_poll_interval_when_it_comes_back(lab: Lab, pati
     assert lab.findings(kind="max-poll-interval")[0].text.endswith("did not poll within max_poll_interval_ms.")
 
 
-def test_a_consumer_that_closes_after_longer_than_its_poll_interval_is_not_slow(lab: Lab, patients: Patients, topic: str) -> None:
-    consumer = patients.consumer("brisk", max_poll_interval_ms=2_000, session_timeout_ms=2_000)
-    beats = partial(lab.requests, "Heartbeat", group=topic)
-    errors = []
+def test_a_consumer_that_closes_after_longer_than_its_poll_interval_is_not_slow(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def scenario(timeout_ms: int) -> None:
+        consumer = patients.consumer("brisk", max_poll_interval_ms=timeout_ms, session_timeout_ms=timeout_ms)
+        errors = []
 
-    def has_outlasted() -> bool:
-        errors.extend(consumer.consume(1, 0))
-        return bool(rows := beats()) and rows[-1].at_ms - rows[0].at_ms > 2_000
+        def has_outlasted() -> bool:
+            errors.extend(consumer.consume(1, 0))
+            return bool(rows := lab.requests("Heartbeat", group=topic)) and rows[-1].at_ms - rows[0].at_ms > timeout_ms
 
-    wait_for(has_outlasted, "2 s of heartbeats")
-    began_s = time.monotonic()
-    patients.leave(consumer)
-    # A stalled machine can make it slow after all.
-    was_slow = bool(errors) or (time.monotonic() - began_s) * 1000 >= MaxPollInterval.LIBRDKAFKA_CLOSES_WITHIN_MS
-    assert was_slow or not lab.findings(kind="max-poll-interval")
+        def closed_ms() -> float | None:
+            rows = lab.requests(client="brisk", connections=True)
+            closings = [row.at_ms for row in rows if row.kind == "closed"]
+            return closings[-1] if len(closings) == sum(row.kind == "opened" for row in rows) else None
+
+        wait_for(has_outlasted, "heartbeats for longer than the poll interval")
+        patients.leave(consumer)
+        ended_ms = wait_for(closed_ms, "the end of its connections")
+        # A busy machine can make it slow after all.
+        was_slow = errors or any(
+            ended_ms - row.at_ms >= MaxPollInterval.LIBRDKAFKA_CLOSES_WITHIN_MS for row in lab.requests("LeaveGroup", group=topic)
+        )
+        assert was_slow or not lab.findings(kind="max-poll-interval")
+
+    monkeypatch.setattr(MaxPollInterval, "CLOSES_WITHIN_MS", HOUR_MS)
+    patients.with_short_session(scenario)
 
 
 def test_a_blocked_event_loop_misses_its_heartbeats(lab: Lab, patients: Patients, topic: str) -> None:
-    async def consume() -> None:
-        settings = {"session_timeout_ms": 700, "heartbeat_interval_ms": 100, "auto_offset_reset": "earliest"}
+    async def consume(timeout_ms: int) -> None:
+        settings = {"session_timeout_ms": timeout_ms, "heartbeat_interval_ms": 100, "auto_offset_reset": "earliest"}
         async with AIOKafkaConsumer(topic, bootstrap_servers=lab.bootstrap_servers, group_id=topic, **settings) as blocked:
             await blocked.getone()
             patients.found("missed-heartbeats")
 
-    patients.write(1)
-    asyncio.run(consume())
-    (finding,) = lab.findings(kind="missed-heartbeats")
-    assert finding.is_warning and "no heartbeat for 0.7 s" in finding.text and finding.setting == "session_timeout_ms"
-    assert "max-poll-interval" not in patients.kinds()
+    def scenario(timeout_ms: int) -> None:
+        patients.write(1)
+        asyncio.run(consume(timeout_ms))
+        (finding,) = lab.findings(kind="missed-heartbeats")
+        assert finding.is_warning and f"no heartbeat for {timeout_ms // 1000} s" in finding.text
+        assert finding.setting == "session_timeout_ms" and "max-poll-interval" not in patients.kinds()
+
+    patients.with_short_session(scenario, falls_silent=True)
 
 
 def test_a_killed_consumer_gets_a_hint_that_its_partitions_waited(lab: Lab, patients: Patients, topic: str, tmp_path: Path) -> None:
-    with consumer_program(patients, {"session.timeout.ms": 2_000, "heartbeat.interval.ms": 100}, tmp_path / "killed.log"):
-        wait_for(lambda: lab.requests("Heartbeat", group=topic) or None, "a heartbeat")
-    finding = patients.found("missed-heartbeats")
-    assert not finding.is_warning and finding.text.endswith(f"without leaving group {topic}, so its partitions had no reader for 2 s.")
+    def scenario(timeout_ms: int) -> None:
+        with consumer_program(patients, {"session.timeout.ms": timeout_ms, "heartbeat.interval.ms": 100}, tmp_path / "killed.log"):
+            wait_for(lambda: lab.requests("Heartbeat", group=topic) or None, "a heartbeat")
+        finding = patients.found("missed-heartbeats")
+        assert not finding.is_warning
+        assert finding.text.endswith(f"without leaving group {topic}, so its partitions had no reader for {timeout_ms // 1000} s.")
+
+    patients.with_short_session(scenario)
 
 
 @pytest.mark.oracle
@@ -168,6 +228,7 @@ def test_a_member_that_subscribes_again_and_again_gets_a_hint(lab: Lab, patients
     lab.create_topic("extra")
     consumer = patients.consumer("restless")
     for turn in range(6):
+        assert "rebalance-loop" not in patients.kinds()
         topics = [topic, "extra"][: 1 + turn % 2]
         consumer.subscribe(topics)
         wait_for(lambda topics=topics: patients.poll() or len(consumer.assignment()) == len(topics), "the assignment")
@@ -215,6 +276,7 @@ def test_a_member_that_leaves_without_a_commit(lab: Lab, patients: Patients, top
     consumer = patients.consumer("forgetful", enable_auto_commit=False)
     take(consumer, 3)
     patients.leave(consumer)
+    patients.found("never-commits")
     assert [one.text for one in lab.findings()] == [f"forgetful was sent records of {topic}, and left group {topic} without a commit."]
 
 
@@ -233,6 +295,7 @@ def test_a_member_commits_backwards_and_a_tool_may(lab: Lab, patients: Patients,
     messages = take(consumer, 5)
     consumer.commit(messages[4], asynchronous=False)
     patients.leave(consumer)
+    wait_for(lambda: not lab.describe().groups[topic].members, "an empty group")
     lab.set_offsets(topic, {f"{topic}-0": 0})
     consumer = patients.consumer("racer", enable_auto_commit=False)
     messages = take(consumer, 5)

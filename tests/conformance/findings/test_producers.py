@@ -13,11 +13,10 @@ from kafka import KafkaProducer
 from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses.producers import ProducerPerRecord, TinyBatches
 from tests.support.clients.consuming import take
-from tests.support.clients.patients import Patients
+from tests.support.clients.patients import TIMEOUTS_MS, Patients
 from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S
 
-HOUR_MS = 3_600_000
 KEYS = [b"user-%d" % number for number in range(24)]
 
 
@@ -37,7 +36,6 @@ def wide(lab: Lab, topic: str) -> str:
 def test_a_producer_for_each_record_is_recognised_under_its_numbered_ids(
     lab: Lab, patients: Patients, topic: str, records: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(ProducerPerRecord, "WINDOW_MS", HOUR_MS)
     monkeypatch.setattr(ProducerPerRecord, "WARNING_FROM", 12)
 
     async def write() -> None:
@@ -55,7 +53,6 @@ def test_a_producer_for_each_record_is_recognised_under_its_numbered_ids(
 
 @pytest.mark.parametrize("records", [1, 5])
 def test_a_flush_for_each_record_makes_tiny_batches(lab: Lab, topic: str, records: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(TinyBatches, "WINDOW_MS", HOUR_MS)
     monkeypatch.setattr(TinyBatches, "REQUESTS_MIN", 40)
     with closing(KafkaProducer(bootstrap_servers=lab.bootstrap_servers, client_id="eager", linger_ms=60_000)) as producer:
         for _ in range(40):
@@ -82,15 +79,18 @@ def test_a_flush_for_each_record_makes_tiny_batches(lab: Lab, topic: str, record
 def test_the_duplicates_that_are_told_are_those_in_the_log(
     lab: Lab, patients: Patients, topic: str, rule: dict[str, object], values: list[bytes]
 ) -> None:
-    producer = patients.producer("payer", socket_timeout_ms=1_000 if "drop" in rule else 60_000)
-    with lab.add_rule("Produce", topic=topic, times=1, **rule):
-        for value in values:
-            producer.produce(topic, value)
-        assert producer.flush(WAIT_S) == 0
-    finding = patients.found(
-        "retries-without-idempotence",
-        lambda one: f"Records written twice: {lab.describe().partition(topic, 0).high_watermark - len(values)}." in one.text,
-    )
+    for timeout_ms in TIMEOUTS_MS if "drop" in rule else [60_000]:
+        name = lab.create_topic(f"{topic}-{timeout_ms}").name
+        producer = patients.producer("payer", socket_timeout_ms=timeout_ms)
+        with lab.add_rule("Produce", topic=name, times=1, **rule):
+            for value in values:
+                producer.produce(name, value)
+            assert producer.flush(WAIT_S) == 0
+        # If the retry has timed out too, the broker cannot know which of its answers came too late.
+        if len({row.connection.id for row in lab.requests("Produce", topic=name)}) <= 2:
+            break
+    doubled = lab.describe().partition(name, 0).high_watermark - len(values)
+    finding = patients.found("retries-without-idempotence", lambda one: one.topic == name and f"written twice: {doubled}." in one.text)
     assert (finding.is_warning, finding.setting) == (True, "enable.idempotence")
     assert {row.api for row in lab.requests_of(finding)} == {"Produce"}
 
@@ -161,7 +161,7 @@ def test_partitions_that_are_chosen_by_hand_or_added_split_no_key(lab: Lab, pati
     for total in (2, 5):
         lab.add_partitions(topic, total)
         send(patients.producer(), topic, KEYS)
-    assert not lab.findings()
+        assert not lab.findings()
 
 
 def test_a_topic_that_a_typing_error_has_created(lab: Lab, patients: Patients) -> None:

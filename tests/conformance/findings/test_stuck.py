@@ -19,7 +19,7 @@ def test_a_consumer_behind_an_open_transaction_is_freed_by_the_deed(
     lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(OpenTransaction, "warns_after_ms", 1_200)
-    producer = patients.producer(transactional_id="invoice-tx")
+    producer = patients.producer(transactional_id="invoice-tx", transaction_timeout_ms=600_000)
     producer.init_transactions(WAIT_S)
     producer.begin_transaction()
     producer.produce(topic, b"open")

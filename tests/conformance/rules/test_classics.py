@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from typing import Any
@@ -12,19 +13,19 @@ import kafka.errors
 import pytest
 
 from kafkalab import Lab
-from tests.support.waiting import wait_for
+from tests.support.waiting import WAIT_S, wait_for
 
 LIBRARIES = pytest.mark.parametrize("library", ["confluent-kafka", "kafka-python"])
 
 
-def send(lab: Lab, library: str, topic: str, *, is_idempotent: bool = True) -> None:
+def send(lab: Lab, library: str, topic: str, *, is_idempotent: bool = True, timeout_ms: int = 60_000) -> None:
     if library == "kafka-python":
-        settings = {"enable_idempotence": is_idempotent, "request_timeout_ms": 1_500, "retries": 9, "client_id": "shop"}
+        settings = {"enable_idempotence": is_idempotent, "request_timeout_ms": timeout_ms, "retries": 1_000, "client_id": "shop"}
         with closing(kafka.KafkaProducer(bootstrap_servers=lab.bootstrap_servers, **settings)) as producer:
             producer.send(topic, b"order").get(60)
         return
     errors: list[Any] = []
-    config = {"enable.idempotence": is_idempotent, "socket.timeout.ms": 1_000, "client.id": "shop", "log_level": 0}
+    config = {"enable.idempotence": is_idempotent, "socket.timeout.ms": timeout_ms, "client.id": "shop", "log_level": 0}
     other = confluent.Producer({"bootstrap.servers": lab.bootstrap_servers, **config})
     other.produce(topic, b"order", on_delivery=lambda error, _: errors.append(error))
     other.flush(60)
@@ -62,11 +63,14 @@ class Member(kafka.ConsumerRebalanceListener):
         pass
 
     def poll_until_assigned(self, times: int) -> None:
-        def is_assigned() -> bool:
-            self.consumer.poll(20 if isinstance(self.consumer, kafka.KafkaConsumer) else 0.02)
-            return self.assignments >= times
+        # Without pauses: kafka-python joins again whenever a rebalance ends between two polls.
+        deadline = time.monotonic() + WAIT_S
+        while self.assignments < times:
+            assert time.monotonic() < deadline, "no assignment came"
+            self.poll()
 
-        wait_for(is_assigned, "an assignment")
+    def poll(self) -> None:
+        self.consumer.poll(20 if isinstance(self.consumer, kafka.KafkaConsumer) else 0.02)
 
     def commit(self, offset: int) -> None:
         if isinstance(self.consumer, kafka.KafkaConsumer):
@@ -89,10 +93,10 @@ def member_of(lab: Lab, library: str, topic: str) -> Iterator[Member]:
 def test_a_lost_answer_doubles_the_record_without_idempotence(lab: Lab, topic: str, library: str, is_idempotent: bool) -> None:
     lab.create_topic(topic, partitions=1)
     rule = lab.break_client("lost answer", "shop")
-    send(lab, library, topic, is_idempotent=is_idempotent)
+    send(lab, library, topic, is_idempotent=is_idempotent, timeout_ms=1_000)
     assert rule.hits == 1
     lost, *retries = lab.requests(api="Produce", topic=topic)
-    assert (lost.is_delivered, lost.rule and lost.rule.rule_id, retries[-1].is_delivered) == (False, rule.id, True)
+    assert (lost.is_delivered, lost.rule and lost.rule.rule_id, any(row.is_delivered for row in retries)) == (False, rule.id, True)
     written = end_offset(lab, topic)
     assert written == 1 if is_idempotent else written >= 2
 
@@ -118,9 +122,9 @@ def test_the_second_commit_of_a_group_fails(lab: Lab, topic: str, library: str) 
 @LIBRARIES
 def test_a_consumer_finds_a_moved_coordinator(lab: Lab, topic: str, library: str) -> None:
     with member_of(lab, library, topic) as member:
-        rule = lab.break_client("moved-coordinator")
         lookups = lab.add_rule("FindCoordinator", group=topic, delay_ms=1)
-        wait_for(lambda: member.poll_until_assigned(1) or lookups.hits > 0, "the rule's effect")
+        rule = lab.break_client("moved-coordinator")
+        wait_for(lambda: member.poll() or (rule.hits > 0 and lookups.hits > 0), "the rule's effect")
         member.commit(1)
         assert rule.hits == 1
 

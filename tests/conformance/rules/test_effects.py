@@ -27,6 +27,7 @@ from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldEnded, RuleChanged, RuleHit
 from kafkalab.ui.model.error_rules import error_words
 from tests.support.clients.raw_client import RawClient, exchange
+from tests.support.clients.wire import Wire
 from tests.support.waiting import wait_for
 
 SILENCE_S = 0.2
@@ -70,6 +71,12 @@ def fetched(client: RawClient, topic: str, partition: int = 0) -> bytes:
 
 def values(client: RawClient, topic: str, partition: int = 0) -> list[bytes | None]:
     return [record.value for record in iter_records(fetched(client, topic, partition))]
+
+
+def assert_silence(wire: Wire) -> None:
+    wire.socket.settimeout(SILENCE_S)
+    with pytest.raises(TimeoutError):
+        wire.receive()
 
 
 def id_of(client: RawClient, topic: str) -> Any:
@@ -280,10 +287,13 @@ def test_a_delay_ends_by_itself_or_with_its_rule(lab: Lab, client: RawClient, to
 
 def test_a_throttled_client_gets_its_response_and_is_muted(lab: Lab, client: RawClient, topic: str) -> None:
     lab.add_rule("Produce", throttle_ms=3_600_000, times=1)
-    with RawClient(lab.bootstrap_servers, timeout_s=1.0) as throttled:
-        assert throttled.ask(ApiKey.PRODUCE, 9, produce_body(topic)).throttle_time == 3_600_000
-        with pytest.raises(TimeoutError):
-            produce(throttled, topic)
+    request = (ApiKey.PRODUCE, 9, produce_body(topic))
+    with Wire(lab.bootstrap_servers, "hasty") as throttled:
+        throttled.ask(request)
+        assert lab.requests("Produce", topic=topic)[0].decoded_response.throttle_time == 3_600_000
+        throttled.send(request)
+        wait_for(lambda: lab.requests(topic=topic, where="is:waiting") or None, "the second request")
+        assert_silence(throttled)
     assert len(values(client, topic)) == 1
 
 
@@ -327,9 +337,11 @@ def test_a_held_request_is_answered_with_an_error(lab: Lab, client: RawClient, t
 def test_a_held_request_is_dropped_when_its_client_has_gone(lab: Lab, client: RawClient, topic: str) -> None:
     reader, events = lab.hub.open_reader(), []
     lab.add_rule("Produce", hold=True, times=1)
-    request = frame(ApiKey.PRODUCE, 9, produce_body(topic))
-    # More than a connection usually reads behind a request in progress.
-    assert exchange(lab.bootstrap_servers, request * 10_000, SILENCE_S * 5) is None
+    with Wire(lab.bootstrap_servers, "raw-client") as wire:
+        # More than a connection usually reads behind a request in progress.
+        wire.socket.sendall(frame(ApiKey.PRODUCE, 9, produce_body(topic)) * 10_000)
+        lab.wait_until_held()
+        assert_silence(wire)
     wait_for(lambda: events.extend(reader.drain()[0]) or any(isinstance(event, HeldEnded) for event in events), "the rule's effect")
     reader.close()
     assert [event.outcome for event in events if isinstance(event, HeldEnded)] == ["abandoned"]

@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
+import itertools
+import time
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
-from typing import Any
+from typing import Any, Final
 
 from confluent_kafka import Consumer, KafkaException, Producer
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.findings import Finding
 from tests.support.waiting import WAIT_S, wait_for
+
+HOUR_MS: Final = 3_600_000
+PATIENT_NODES: Final = {"broker.session.timeout.ms": HOUR_MS, "replica.lag.time.max.ms": HOUR_MS}
+"""A broker that is fenced on a busy machine would excuse its clients."""
+TIMEOUTS_MS: Final = (1_000, 4_000, 16_000)
+"""For a client that has to run into a timeout. The longer ones are for a machine on which it misses the shorter ones by itself."""
+_OF_MEMBERSHIP: Final = ("JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup")
 
 
 class Patients(ExitStack):
@@ -21,6 +30,7 @@ class Patients(ExitStack):
         self.lab = lab
         self.topic = topic
         self.consumers: list[Consumer] = []
+        self._was_starved: Callable[[], bool] = lambda: False
 
     def producer(self, client_id: str = "writer", **settings: Any) -> Producer:
         """Settings have underscores for dots."""
@@ -54,13 +64,54 @@ class Patients(ExitStack):
         for consumer in self.consumers:
             consumer.poll(0)
 
+    def read_one(self, consumer: Consumer) -> None:
+        """Write a record, and poll until one comes. Errors are passed over: a busy machine may exceed a short poll interval."""
+        self.write(1)
+        wait_for(lambda: (message := consumer.poll(0.1)) is not None and not message.error(), "a record")
+
+    def with_short_session(self, scenario: Callable[[int], None], *, falls_silent: bool = False) -> None:
+        """Run a scenario whose classic member has the given session timeout.
+
+        A failure counts unless the broker has seen that the machine starved the member. Then the scenario gets a longer timeout.
+
+        :param falls_silent: the member is meant to stop its heartbeats without leaving.
+        """
+        for timeout_ms in TIMEOUTS_MS[:-1]:
+            self._was_starved = lambda timeout_ms=timeout_ms: self._longest_silence_ms(falls_silent=falls_silent) > 0.9 * timeout_ms
+            try:
+                return scenario(timeout_ms)
+            except AssertionError:
+                if not self._was_starved():
+                    raise
+            finally:
+                self._was_starved = lambda: False
+            self.close()
+            wait_for(lambda: not getattr(self.lab.describe().groups.get(self.topic), "members", ()), "an empty group")
+            self.lab.clear_findings()
+            self.lab.clear_requests()
+        return scenario(TIMEOUTS_MS[-1])
+
+    def _longest_silence_ms(self, *, falls_silent: bool) -> float:
+        """Between the requests of the group's member, from its first JoinGroup until it left or disconnected."""
+        rows = self.lab.requests(connections=True)
+        own = [row for row in rows if row.api in _OF_MEMBERSHIP and self.topic in row.groups]
+        if not own:
+            return 0.0
+        ends = [row.arrived_ms for row in own if row.api == "LeaveGroup"]
+        ends += [row.arrived_ms for row in rows if row.kind == "closed" and row.id[:3] == own[-1].id[:3]]
+        end_ms = min(ends, default=own[-1].ended_ms if falls_silent else time.monotonic() * 1000)
+        times = [*(row.arrived_ms for row in own if row.arrived_ms < end_ms), end_ms]
+        return max((later - earlier for earlier, later in itertools.pairwise(times)), default=0.0)
+
     def found(self, kind: str, when: Callable[[Finding], bool] = lambda _: True, *, polls: bool = True) -> Finding:
         """The first finding of a kind, once there is one. The consumers poll meanwhile."""
 
         def look() -> Finding | None:
             if polls:
                 self.poll()
-            return next(filter(when, self.lab.findings(kind=kind)), None)
+            finding = next(filter(when, self.lab.findings(kind=kind)), None)
+            assert finding is not None or not self._was_starved(), "the machine has starved the member"
+            return finding
 
         return wait_for(look, f"a finding of kind {kind}")
 
