@@ -82,7 +82,7 @@ def fate(row: Row, say: Voice) -> list[str]:
     """What a rule did to a request, and why its answer was not delivered; empty for an ordinary one."""
     rule = row.rule
     words = [] if rule is None else [applied_words(rule, say)]
-    if row.is_delivered or (rule is not None and (rule.effect in _SILENCING or row.delivery is Delivery.WAITING)):
+    if row.is_delivered or (rule is not None and (rule.effect in _SILENCING or (row.delivery is Delivery.WAITING and not row.cause))):
         return words
     return [*words, _undelivered(row, say)]
 
@@ -154,7 +154,7 @@ def _undelivered(row: Row, say: Voice) -> str:
         case Delivery.QUEUED:
             return say.tr("waits behind an earlier request")
         case Delivery.WAITING:
-            return say.tr("no answer yet")
+            return say.tr("not delivered: {cause}").format(cause=_cause(row, say)) if row.cause else say.tr("no answer yet")
         case Delivery.SENDING:
             return say.tr("not delivered yet")
         case Delivery.NOT_EXPECTED:

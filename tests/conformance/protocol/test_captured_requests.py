@@ -226,6 +226,16 @@ def test_a_long_fetch_ends_with_its_connection(lab: Lab, wire: Wire, topic: str)
     assert (answered(row, SAY), tone_of(row)) == ("never answered: closed by the client", "plain")
 
 
+def test_a_request_that_is_still_at_work_says_that_its_client_has_gone(lab: Lab, wire: Wire, topic: str) -> None:
+    with lab.add_rule(api="Produce", delay_ms=600_000):
+        wire.send(produce(topic, b"a"))
+        until(lab, Delivery.WAITING)
+        wire.socket.close()
+        closing(lab)
+        assert answered(until(lab, Delivery.WAITING)[0], SAY).endswith("; not delivered: closed by the client")
+    assert until(lab, Delivery.LOST)[0].response is not None
+
+
 def test_requests_behind_an_answer_that_a_rule_has_dropped_are_never_handled(lab: Lab, wire: Wire, topic: str) -> None:
     with lab.add_rule(api="Produce", drop="response") as rule:
         wire.send(produce(topic, b"a"), produce(topic, b"b"))
