@@ -37,9 +37,11 @@ class Load(NamedTuple):
     unit: str
     figure: str
     run: Callable[[str, int], None]
+    prepare: Callable[[str, int], None] = lambda at, n: None
+    """Called once before the runs, with the same arguments."""
 
 
-TOPICS = {"plain": ("1", "1"), "large": ("1", "1"), "replicated": ("3", "3")}
+TOPICS = {"plain": ("1", "1"), "large": ("1", "1"), "replicated": ("3", "3"), "stored": ("1", "1")}
 """Partitions and replication factor."""
 LOADS = (
     Load("single-rf1", 3_000, "request", "requests_per_second", lambda at, n: load.single(at, "plain", str(n), "1")),
@@ -48,6 +50,14 @@ LOADS = (
     Load("1kb-rf1", 100, "MB", "mb_per_second", lambda at, n: load.batch(at, "large", str(n * 1_000), "1000", "1")),
     Load("1kb-rf3", 60, "MB", "mb_per_second", lambda at, n: load.batch(at, "replicated", str(n * 1_000), "1000", "all")),
     Load("100b-rf1", 40, "MB", "mb_per_second", lambda at, n: load.batch(at, "plain", str(n * 10_000), "100", "1")),
+    Load(
+        "consume-1kb",
+        200,
+        "MB",
+        "mb_per_second",
+        lambda at, n: load.consume(at, "stored", str(n * 1_000)),
+        lambda at, n: load.batch(at, "stored", str(n * 1_000), "1000", "1"),
+    ),
     Load("commits", 3_000, "commit", "p99_ms", lambda at, n: load.commits(at, "plain", str(n / 1_000), "1000", "100")),
 )
 
@@ -100,7 +110,11 @@ def main() -> None:
         for one in LOADS:
             if options.only and not any(word in one.name for word in options.only):
                 continue
-            runs = [[measure(one, int(one.units * options.scale), *cluster) for cluster in clusters] for _ in range(options.runs)]
+            units = int(one.units * options.scale)
+            with redirect_stdout(io.StringIO()):
+                for _, bootstrap in clusters:
+                    one.prepare(bootstrap, units)
+            runs = [[measure(one, units, *cluster) for cluster in clusters] for _ in range(options.runs)]
             for number, results in enumerate(zip(*runs, strict=True), 1):
                 micros, switches, figure = map(statistics.median, zip(*results, strict=True))
                 costs = f"{micros:7.0f} µs and {switches:5.1f} switches a {one.unit:8}"

@@ -19,6 +19,8 @@ RECORD_BYTES_MAX: Final = 65_536
 """What a frame keeps of its records within the allowance; its partitions share this."""
 ALLOWANCE_BYTES_MAX: Final = 4 << 20
 ALLOWANCE_BYTES_PER_MS: Final = 256
+DEBT_BYTES_MAX: Final = 1_000 * ALLOWANCE_BYTES_PER_MS
+"""A frame takes its full size of the allowance, but even a huge one has the next ones cut for a second at most."""
 HEADER_COST_BYTES: Final = 4_096
 """What a further header takes of the allowance, since it may need a read of a file."""
 HEADERS_MAX: Final = 256
@@ -75,7 +77,8 @@ class Cutter:
             position += size
         kept = b"".join([*parts, chunk[at:], *chunks[index + 1 :]])
         if allowance_bytes > 0:
-            allowance_bytes = min(allowance_bytes, ALLOWANCE_BYTES_MAX) - len(kept) - (HEADERS_MAX - self._headers_left) * HEADER_COST_BYTES
+            cost_bytes = len(kept) + sum(length for _, length, _ in gaps) + (HEADERS_MAX - self._headers_left) * HEADER_COST_BYTES
+            allowance_bytes = max(min(allowance_bytes, ALLOWANCE_BYTES_MAX) - cost_bytes, -DEBT_BYTES_MAX)
         self._allowance_bytes = allowance_bytes
         return kept, tuple(gaps)
 

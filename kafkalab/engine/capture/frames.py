@@ -2,11 +2,21 @@
 
 from __future__ import annotations
 
-from typing import Final, NamedTuple
+import mmap
+from typing import Any, Final, NamedTuple, cast
 
 SIZE_BYTES: Final = 4
 Gap = tuple[int, int, bool]
 """Position in the whole frame, length, and whether the bytes are secret; otherwise they were cut for their size."""
+SPARSE_FROM_BYTES: Final = 65_536
+
+
+class _SparseFrame(mmap.mmap):
+    """Memory that the system provides only where it is touched. Large slices are views, so that they touch none."""
+
+    def __getitem__(self, where: Any) -> Any:
+        is_large = type(where) is slice and where.stop - where.start > SPARSE_FROM_BYTES
+        return memoryview(self)[where] if is_large else super().__getitem__(where)
 
 
 class KeptFrame(NamedTuple):
@@ -30,6 +40,18 @@ class KeptFrame(NamedTuple):
             at = position - missing
             missing += length
         return b"".join([*parts, self.kept[at:]])
+
+    def sparse(self) -> bytes:
+        """As :meth:`whole`, but only for the codec, and at the cost of the kept bytes. It decodes large record sets to views."""
+        size = self.size
+        if size - len(self.kept) <= SPARSE_FROM_BYTES or any(is_secret for _, _, is_secret in self.gaps):
+            return self.whole()
+        frame, at = _SparseFrame(-1, size), 0
+        for position, length, _ in self.gaps:
+            at += frame.write(self.kept[at : at + position - frame.tell()])
+            frame.seek(position + length)
+        frame.write(self.kept[at:])
+        return cast(bytes, frame)
 
     def gap_in(self, start: int, end: int) -> Gap | None:
         """The first gap that overlaps a range."""

@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from crc32c import crc32c
 
+from kafkalab.engine.capture.cutting import RECORD_BYTES_MAX
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.protocol.apis import ApiKey
@@ -19,13 +20,17 @@ class KeptBatch(NamedTuple):
     """A record batch, of which at least the header was kept."""
 
     header: BatchHeader
-    record_set: bytes
+    record_set: bytes | memoryview
     position: int
 
     @property
     def is_whole(self) -> bool:
         """Whether its bytes match its checksum; if not, it was cut or is corrupt."""
-        return crc32c(memoryview(self.record_set)[self.position + CRC_START : self.position + self.header.size_bytes]) == self.header.crc
+        start, size = self.position, self.header.size_bytes
+        # A view is of a record set that was cut, and reading its gaps would cost memory.
+        if size > RECORD_BYTES_MAX and isinstance(self.record_set, memoryview):
+            return False
+        return crc32c(memoryview(self.record_set)[start + CRC_START : start + size]) == self.header.crc
 
 
 @dataclass(slots=True)
@@ -76,11 +81,16 @@ def batches_in(record_set: bytes) -> tuple[list[KeptBatch], bool]:
 
 def partitions_of(row: Row) -> list[PartitionFacts]:
     """The partitions of a Produce, Fetch, ListOffsets, OffsetCommit, TxnOffsetCommit or OffsetFetch; empty for other rows."""
+    return partitions_in(row, row.decoded_request, row.decoded_response) if row.api_key in _READERS else []
+
+
+def partitions_in(row: Row, request: Any, response: Any) -> list[PartitionFacts]:
+    """As :func:`partitions_of`, for a caller that has decoded the row's messages."""
     read = _READERS.get(row.api_key)
-    if read is None or (request := row.decoded_request) is None:
+    if read is None or request is None:
         return []
     table = _Table(row)
-    read(table, request, row.decoded_response)
+    read(table, request, response)
     return list(table.facts.values())
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import copy
 import uuid
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from types import MappingProxyType
 from typing import Any, Final, Literal, NamedTuple
 
@@ -289,18 +289,21 @@ class Row:
     @property
     def decoded_request(self) -> Any:
         """The request as the codec decodes it, or None. Cut bytes are zero."""
-        return None if (message := self.message(is_response=False)) is None else message.decoded
+        return None if (message := self._message(KeptFrame.sparse, is_response=False)) is None else message.decoded
 
     @property
     def decoded_response(self) -> Any:
-        return None if (message := self.message(is_response=True)) is None else message.decoded
+        return None if (message := self._message(KeptFrame.sparse, is_response=True)) is None else message.decoded
 
     def message(self, *, is_response: bool) -> Message | None:
         """The request or the response; None if there is none."""
+        return self._message(KeptFrame.whole, is_response=is_response)
+
+    def _message(self, restore: Callable[[KeptFrame], bytes], *, is_response: bool) -> Message | None:
         frame = self.response_frame if is_response else self.request_frame
         if frame is None:
             return None
-        whole, version = frame.whole(), self.version
+        whole, version = restore(frame), self.version
         is_served = version <= API_SPECS[self.api_key].max_version
         if is_response and not is_served:
             # An ApiVersions request that is too new is answered in version 0.

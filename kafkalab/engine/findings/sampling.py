@@ -14,7 +14,7 @@ from typing import Any, Final
 
 from kafkalab.engine.capture.history import RequestHistory
 from kafkalab.engine.capture.packing import CapturedConnection
-from kafkalab.engine.capture.partitions import PartitionFacts, partitions_of
+from kafkalab.engine.capture.partitions import PartitionFacts, partitions_in
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.telemetry.ring import CONNECTION_KIND, Cursor, RingUpdate, RowChunk
@@ -23,8 +23,9 @@ ROWS_AT_ONCE_MAX: Final = 400
 ROWS_PER_SECOND: Final = 50
 ALL_ROWS_PER_SECOND: Final = 200
 """Shared by all busy clients."""
-BYTES_PER_ROW: Final = 32_768
-"""A row counts once more for each such part of its messages, since decoding restores their full size."""
+BYTES_PER_ROW: Final = 10_240
+"""A row counts once more for each such part of its messages, so that the allowance ends about where the capture begins to cut."""
+ROW_COST_MAX: Final = 32
 KEYS_PER_ROW_MAX: Final = 32
 COMPRESSED_RECORDS_MAX: Final = 500
 """A larger batch is not decompressed for its first keys."""
@@ -62,7 +63,7 @@ class Seen:
 
     @cached_property
     def partitions(self) -> list[PartitionFacts]:
-        return partitions_of(self.row)
+        return partitions_in(self.row, self.request, self.response)
 
     @cached_property
     def keys(self) -> list[tuple[PartitionFacts, bytes | None]]:
@@ -104,7 +105,7 @@ class Sampler:
             taken = []
             for row in rows:
                 taken.append(Seen(row))
-                allowance -= 1 + (row.request_size + row.response_size) // BYTES_PER_ROW
+                allowance -= min(1 + (row.request_size + row.response_size) // BYTES_PER_ROW, ROW_COST_MAX)
                 if allowance <= 0:
                     taken[-1].weight += sum(chunk.row_count for _, _, chunk in entries) - len(taken)
                     break

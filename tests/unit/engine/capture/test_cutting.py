@@ -35,7 +35,15 @@ def test_the_kept_bytes_are_those_of_the_frame_and_include_the_headers(sizes: li
     assert frame.whole() == expected
     assert len(frame.kept) < (0 if is_bulk else RECORD_BYTES_MAX) + 16 * HEADER_BYTES
     decoded = codec.decode_response(ApiKey.FETCH, version, frame.whole(), 8 + (version >= 12))
+    viewed = codec.decode_response(ApiKey.FETCH, version, frame.sparse(), 8 + (version >= 12))
+    assert [part.records for part in viewed.responses[0].partitions] == [part.records for part in decoded.responses[0].partitions]
     found = [batches_in(part.records) for part in decoded.responses[0].partitions]
     assert [(len(batches), is_cut) for batches, is_cut in found] == [
         (1, len(some) > 1) if is_bulk else (len(some), False) for some in sizes
     ]
+
+
+def test_a_huge_frame_uses_up_the_allowance_for_a_second() -> None:
+    cutter, huge, small = Cutter(), batch_of(2 * ALLOWANCE_BYTES_MAX), batch_of(9_000)
+    assert len(cutter.cut((huge,), [huge], 0)[0]) == RECORD_BYTES_MAX
+    assert [cutter.cut((small,), [small], now_ms)[0] for now_ms in (999, 1_001)] == [small[:HEADER_BYTES], small]
