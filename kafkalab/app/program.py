@@ -10,14 +10,15 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from types import FrameType
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import QSettings, Qt, QTimer
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QWidget
 
 from kafkalab.app.own_session import DesktopApp
 from kafkalab.app.places import NAME, library_beside, settings_path
+from kafkalab.app.recordings import Application, Recordings
 from kafkalab.app.second_start import with_free_folder
 from kafkalab.app.session import Session
 from kafkalab.engine.cluster.options import ClusterOptions
@@ -29,10 +30,14 @@ from kafkalab.engine.cluster.saved.entry import SavedCluster
 from kafkalab.engine.cluster.saved.library import Library
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.bridge.settings import WindowSettings
-from kafkalab.ui.language import SYSTEM
+from kafkalab.ui.language import SYSTEM, tr_message
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.shell.appearance import use_saved_scale
 from kafkalab.ui.theme.translator import apply_language
+from kafkalab.ui.widgets.basic import warning_box
+
+if TYPE_CHECKING:
+    from kafkalab.engine.recording.recording import Recording
 
 _log = logging.getLogger(__name__)
 
@@ -49,6 +54,7 @@ class _Program:
     library: Library
     log_file: Path | None
     on_shown: Callable[[Any], None] | None
+    recordings: Recordings
 
     async def run(self, entry: SavedCluster, process: ChildProcess | None) -> int:
         session = self._open(entry, process)
@@ -59,6 +65,7 @@ class _Program:
                 old.discard()
                 if switch.complaint:
                     session.window.tell(switch.complaint, error=True)
+        self.recordings.close()
         return 0
 
     def _open(self, entry: SavedCluster, process: ChildProcess | None) -> Session:
@@ -71,6 +78,7 @@ class _Program:
         else:
             session = DesktopApp(self.app, switcher, self.settings, process)
         session.window.log_file = self.log_file
+        self.recordings.offer(session.window.context)
         if self.on_shown is not None:
             self.on_shown(session)
         session.window.show()
@@ -98,6 +106,46 @@ def _signals_call(end: Callable[[], None]) -> Iterator[None]:
             signal.signal(number, handler)
 
 
+def _set_up(settings_file: Path | None, arguments: Sequence[str] = (), *, resets_window: bool = False) -> tuple[QApplication, QSettings]:
+    path = settings_file if settings_file is not None else settings_path()
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        _log.warning("the layout of the window will not be kept: %s", error)
+    settings = QSettings(str(path), QSettings.Format.IniFormat)
+    if resets_window:
+        WindowSettings(settings).reset()
+    use_saved_scale(WindowSettings(settings))
+    QGuiApplication.setDesktopFileName(NAME)
+    app = QApplication.instance()
+    if not isinstance(app, QApplication):
+        app = Application([NAME, *arguments])
+    app.setApplicationName("KafkaLab")
+    app.setStyle("Fusion")
+    app.setAttribute(Qt.ApplicationAttribute.AA_DontShowIconsInMenus)
+    # Closing a dialog while there is no window must not end the program.
+    app.setQuitOnLastWindowClosed(False)
+    apply_language(app, WindowSettings(settings).text("language", SYSTEM))
+    return app, settings
+
+
+def run_recording(path: Path, recording: Recording, at_ms: float | None = None) -> int:
+    """Show a recording, and return the exit status when its window and those opened from it are closed."""
+    app, settings = _set_up(None)
+    recordings = Recordings(app, settings)
+    recordings.all_closed.connect(app.quit)
+    with _signals_call(recordings.close), collecting_rarely():
+        recordings.show(path, recording, at_ms)
+        return app.exec()
+
+
+def show_refusal(text: str) -> None:
+    """Say in a box why a file is not opened."""
+    _app, _settings = _set_up(None)
+    parent = QWidget()
+    warning_box(parent, tr_message(text)).exec()
+
+
 def run(
     options: ClusterOptions | Attachment | None = None,
     arguments: Sequence[str] = (),
@@ -121,28 +169,10 @@ def run(
         process = start_host_process()
     import qasync
 
-    path = settings_file if settings_file is not None else settings_path()
-    try:
-        path.parent.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        _log.warning("the layout of the window will not be kept: %s", error)
-    settings = QSettings(str(path), QSettings.Format.IniFormat)
-    if resets_window:
-        WindowSettings(settings).reset()
-    use_saved_scale(WindowSettings(settings))
-    QGuiApplication.setDesktopFileName(NAME)
-    app = QApplication.instance()
-    if not isinstance(app, QApplication):
-        app = QApplication([NAME, *arguments])
-    app.setApplicationName("KafkaLab")
-    app.setStyle("Fusion")
-    app.setAttribute(Qt.ApplicationAttribute.AA_DontShowIconsInMenus)
-    # Closing a dialog while there is no window must not end the program.
-    app.setQuitOnLastWindowClosed(False)
-    apply_language(app, WindowSettings(settings).text("language", SYSTEM))
+    app, settings = _set_up(settings_file, arguments, resets_window=resets_window)
     # The client library logs every lost connection. The window shows those with their real cause.
     logging.getLogger("librdkafka").setLevel(logging.CRITICAL)
-    library = library_beside(path)
+    library = library_beside(settings_file or settings_path())
     if isinstance(options, Attachment):
         entry = library.of_address(options.address, is_read_only=options.is_read_only, properties_file=options.properties_file)
     elif (free := with_free_folder(app, options or ClusterOptions(), settings)) is not None:
@@ -155,6 +185,7 @@ def run(
     asyncio.set_event_loop(loop)
     try:
         with loop, collecting_rarely():
-            return int(loop.run_until_complete(_Program(app, settings, library, log_file, on_shown).run(entry, process)))
+            program = _Program(app, settings, library, log_file, on_shown, Recordings(app, settings))
+            return int(loop.run_until_complete(program.run(entry, process)))
     finally:
         asyncio.set_event_loop(None)

@@ -55,8 +55,8 @@ class Session(QObject):
         self.cluster = cluster
         self.gateway = gateway
         meter = FrameMeter()
-        self.pump = EventPump(reader, cluster, meter=meter, parent=self)
         self.window = MainWindow(cluster, gateway, settings, meter=meter)
+        self.pump = EventPump(reader, self.window.history, meter=meter, parent=self)
         install_switching(self.window.context, switcher)
         keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)

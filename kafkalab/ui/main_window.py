@@ -37,6 +37,7 @@ from kafkalab.ui.shell.menus import MenuBar
 from kafkalab.ui.shell.navigation import Navigation
 from kafkalab.ui.shell.palette import CommandPalette
 from kafkalab.ui.shell.palette_entries import palette_entries
+from kafkalab.ui.shell.past import PastBar, add_time_actions, apply_bounds
 from kafkalab.ui.shell.showing import Showing
 from kafkalab.ui.shell.sidebar import Sidebar
 from kafkalab.ui.shell.time_strip import TimeStrip
@@ -75,6 +76,7 @@ class MainWindow(QMainWindow):
         settings: QSettings,
         *,
         meter: FrameMeter | None = None,
+        has_cluster: bool = True,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
@@ -84,8 +86,8 @@ class MainWindow(QMainWindow):
         self.setMinimumSize(WIDTH_MIN, HEIGHT_MIN)
         self.setAcceptDrops(True)
         self.setDockNestingEnabled(True)
-        self.cluster = cluster
         self.gateway = gateway
+        # The cluster is the live model, and the context's that of the moment on show.
         self.settings = WindowSettings(settings)
         self.data_folder: Path | None = None
         """The cluster's files; None until the folder is known."""
@@ -98,10 +100,12 @@ class MainWindow(QMainWindow):
         self._may_close = False
         self._is_closing = False
 
-        context = self.context = WindowContext(self, cluster, gateway, self.settings)
+        context = self.context = WindowContext(self, cluster, gateway, self.settings, has_cluster=has_cluster)
+        self.cluster, self.history = context.cluster, context.player.history
         self.selection, self.registry, self.stage, self.inspector = context.selection, context.registry, context.stage, context.inspector
         self.top_bar = context.top_bar
         self.setCentralWidget(self.stage)
+        apply_bounds(context)
         FaultUndo(cluster, gateway, context.undo)
         install_features(context)
         self._build_docks()
@@ -119,6 +123,7 @@ class MainWindow(QMainWindow):
         self._tick.timeout.connect(preload_next)
         self._tick.start()
 
+        context.player.played.connect(self._show_played)
         context.menu_requested.connect(self.show_context_menu)
         context.explanation_requested.connect(self.explain)
         context.painted.connect(self._meter.add_paint)
@@ -140,15 +145,17 @@ class MainWindow(QMainWindow):
         self.sidebar = Sidebar(self.cluster, self._places_under(""), self.context.diagnose)
         self.sidebar.context_requested.connect(self.show_context_menu)
         self.sidebar.chosen.connect(self.show_link)
-        self.timeline = TimelinePanel(self.cluster, self.selection)
+        self.timeline = TimelinePanel(self.history.live, self.selection)
+        self.timeline.moment_chosen.connect(self.context.player.show_event)
         self.timeline.activated.connect(self.show_link)
+        self.timeline.why_requested.connect(self.context.ask_why)
         close = LinkLabel("✕")
         close.setProperty("role", "hint")
         close.setAccessibleName(tr("Close the inspector"))
         self.docks = Docks(self)
         self.docks.add(SIDEBAR, self.sidebar)
         self.docks.add(INSPECTOR, self.inspector, close)
-        self.docks.add(TIMELINE, self.timeline, self.timeline.follow, self.timeline.filter)
+        self.docks.add(TIMELINE, self.timeline, self.timeline.why, self.timeline.follow, self.timeline.filter)
         self.layouts = Layouts(self.context, self.docks)
         self.showing = Showing(self.context, self.sidebar, self.docks[INSPECTOR])
         close.clicked.connect(self.showing.close_inspector)
@@ -160,18 +167,27 @@ class MainWindow(QMainWindow):
     def _build_bars(self) -> None:
         self.top_bar.link_clicked.connect(self.show_link)
         self.top_bar.palette_requested.connect(self.open_palette)
-        self.top_bar.connect_requested.connect(lambda: self.registry["clients.connect"].trigger())
+        self.top_bar.connect_requested.connect(self._offer_connecting)
         self.strip = TimeStrip(self.context, self.registry["view.timeline"])
         Navigation(self.context, self.docks, self.strip).add_page_actions()
         self.menus = MenuBar(self.registry, self.layouts.menu)
         head = QWidget()
-        vbox(self.menus, self.top_bar, on=head, margins=0, spacing=0)
+        self.past_bar = PastBar(self.context)
+        vbox(self.menus, self.top_bar, self.past_bar, on=head, margins=0, spacing=0)
         self.setMenuWidget(head)
         self.statusBar().setSizeGripEnabled(False)
         self.statusBar().addPermanentWidget(self.strip, 1)
 
+    def _offer_connecting(self) -> None:
+        action = self.registry["clients.connect"]
+        if action.isEnabled():
+            action.trigger()
+        else:
+            self.tell(action.toolTip())
+
     def _add_actions(self) -> None:
         add_window_actions(self.context)
+        add_time_actions(self.context)
         self.exports = Exports(self.context, self.timeline.model)
         self.help = Help(self.context, self)
         add = self.registry.add
@@ -199,12 +215,25 @@ class MainWindow(QMainWindow):
     # --- following the cluster -------------------------------------------------------------------------
 
     def apply(self, changes: ChangeSet) -> None:
-        """Show what changed: painted views and events at once, texts and tables a moment later."""
+        """Show what changed in the live model. While the past is on show, only the timeline follows it."""
+        self.timeline.apply(changes)
+        if not self.context.is_past:
+            self._show(changes)
+
+    def _show_played(self, changes: ChangeSet) -> None:
+        player = self.context.player
+        self.timeline.show_moment(player.at_ms if player.is_past else None)
+        self.past_bar.refresh()
+        self.strip.scrubber.refresh()
+        self._show(changes)
+
+    def _show(self, changes: ChangeSet) -> None:
+        """Painted views follow at once, texts and tables a moment later."""
         self.context.frame_changed.emit(changes)
         self.sidebar.apply(changes, self.cluster.now_ms)
-        self.timeline.apply(changes)
+        self._pending.is_jump |= changes.is_jump
         self._pending.parts |= changes.parts
-        if Part.RATES in changes and Part.LAG in changes and changes.groups:
+        if changes.is_jump or (Part.RATES in changes and Part.LAG in changes and changes.groups):
             # Tables paint the model's present lag, so texts that repeat it must not follow a moment later.
             self._slow.stop()
             self._refresh_slowly()
@@ -245,6 +274,7 @@ class MainWindow(QMainWindow):
 
     def _each_second(self) -> None:
         self.strip.show_frames(self._meter.frames_per_second(), self._meter.percentile_ms())
+        self.past_bar.refresh()
         self._refresh_slowly()
 
     def _apply_motion(self) -> None:
@@ -351,9 +381,11 @@ class MainWindow(QMainWindow):
         """Begin to close, without asking about unfinished work."""
         if not self._is_closing:
             self._is_closing = True
+            if self.context.has_cluster:
+                self.context.player.go_live()
             self.context.closing.emit()
             self.save_settings()
-            if self.cluster.attachment is None:
+            if self.cluster.attachment is None and self.context.has_cluster:
                 self._closing_overlay.begin()
             self.closing.emit()
 

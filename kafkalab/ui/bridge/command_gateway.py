@@ -174,6 +174,8 @@ class CommandGateway(QObject):
         self._number = 0
         self._under_way: dict[int, SubmittedCommand] = {}
         self._closed = False
+        self.why_not: Callable[[], str] = str
+        """Why every command is refused now; empty if they are carried out."""
         # Emitted by worker threads, received in the Qt thread.
         self._settled.connect(self._settle, Qt.ConnectionType.QueuedConnection)
 
@@ -302,8 +304,8 @@ class CommandGateway(QObject):
         self._under_way[command.number] = command
         self.started.emit(command)
         self.busy_changed.emit(len(self._under_way))
-        if self._closed:
-            failure = CommandFailure(text, tr("The window is closing."), "", None, "")
+        if refusal := tr("The window is closing.") if self._closed else self.why_not():
+            failure = CommandFailure(text, refusal, "", None, "")
             self._settled.emit(CommandResult(command, 0.0, failure))
         else:
             self._workers.submit(self._carry_out, command, act)

@@ -71,9 +71,8 @@ class Programs(QObject):
         if len(self.all) + added > PROGRAMS_MAX:
             return tr("There can be at most {count} programs. Remove some first.").format(count=PROGRAMS_MAX)
         # A consumer changes the cluster too: it joins a group and commits offsets.
-        return why_read_only(self._cluster.attachment) or (
-            "" if self._gateway.access().bootstrap_servers else tr("The cluster is not running.")
-        )
+        refusal = why_read_only(self._cluster.attachment) or self._gateway.why_not()
+        return refusal or ("" if self._gateway.access().bootstrap_servers else tr("The cluster is not running."))
 
     def state_of(self, program: ClientProgram) -> ProgramState:
         """Its state; one that waits for its start counts as starting."""

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple, Protocol, cast
 
 from PySide6.QtCore import QObject, QTimer, Signal
 
-from kafkalab.engine.capture.history import HistoryChange, RequestHistory, merged
+from kafkalab.engine.capture.history import HistoryChange, RequestHistory, merged, rows_at
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.cluster.captured_requests import CAPTURE_MB_MAX
 from kafkalab.engine.cluster.errors import HostError
@@ -19,7 +19,7 @@ from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.model.request_listing import RequestListing
 
-__all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows"]
+__all__ = ["CAPTURE_MB_MAX", "RequestFeed", "Snapshot", "read_rows", "all_requests"]
 
 PAUSE_MS: Final = 150
 PAUSE_MAX_MS: Final = 1_000
@@ -44,6 +44,14 @@ def read_rows(gateway: CommandGateway) -> list[Row]:
     history = RequestHistory()
     history.update(cast("_Capture", gateway.host).read_requests(history.cursor))
     return history.all_rows()
+
+
+def all_requests(gateway: CommandGateway) -> RingUpdate | None:
+    """The whole capture; None if the cluster does not run. Not for the Qt thread."""
+    try:
+        return cast("_Capture", gateway.host).read_requests(Cursor())
+    except HostError:
+        return None
 
 
 class Snapshot(NamedTuple):
@@ -74,6 +82,8 @@ class RequestFeed(QObject):
         super().__init__(parent)
         self.listing: RequestListing | None = None
         self.snapshot: Snapshot | None = None
+        self.until_ms: Callable[[], float | None] = lambda: None
+        """The moment of the past that the window shows; None for the present."""
         self._host = cast("_Capture", gateway.host)
         self._jobs = jobs
         self._prepare = prepare
@@ -119,7 +129,7 @@ class RequestFeed(QObject):
     def _begin_step(self) -> None:
         if self.listing is not None:
             self._job = self._jobs.start(
-                partial(self._step, self.listing),
+                partial(self._step, self.listing, self.until_ms()),
                 owner=self,
                 on_result=self._take,
                 on_error=self._fail,
@@ -147,7 +157,7 @@ class RequestFeed(QObject):
 
     # --- outside the Qt thread -------------------------------------------------------------------
 
-    def _step(self, listing: RequestListing, job: Job) -> Snapshot:
+    def _step(self, listing: RequestListing, until_ms: float | None, job: Job) -> Snapshot:
         def progress(done: int, total: int) -> None:
             self._give_way()
             job.check()
@@ -157,9 +167,12 @@ class RequestFeed(QObject):
 
         began_s, history, percent = time.thread_time(), self._history, [0]
         rows = listing.advance(history, self._read(), progress)
+        everything = rows if len(rows) == len(history.rows) + len(history.unfinished) else history.all_rows()
+        if until_ms is not None:
+            everything = rows_at(everything, until_ms)
+            rows = listing.at(rows, everything, until_ms)
         for row in self._give_way.between(rows[-PREPARED_ROWS:]):
             self._prepare(row)
-        everything = rows if len(rows) == len(history.rows) + len(history.unfinished) else history.all_rows()
         self._worked_ms = (time.thread_time() - began_s) * 1000
         return Snapshot(
             rows, everything, history.cursor.ring_id, history.dropped, history.size_bytes, history.capacity_bytes, history.has_nodes

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Callable
+from math import inf
 from typing import Any, Final
 
 from PySide6.QtCore import QAbstractTableModel, QObject, Qt
@@ -47,6 +48,8 @@ class TimelineModel(QAbstractTableModel):
         self._test: RowTest | None = None
         self._numbers: list[int] = []  # of the rows that pass the filter, ascending
         self._count = len(self._rows)
+        self.shown_until_ms = inf
+        """Later rows are greyed, since the window shows a moment before them."""
 
     @property
     def total(self) -> int:
@@ -144,7 +147,7 @@ class TimelineModel(QAbstractTableModel):
         if role == Qt.ItemDataRole.AccessibleTextRole:
             return f"{format_clock(row.at_ms)}, {row.headline}, {row.detail}"
         if role == ToneRole:
-            return Tone.MUTED if column in (TIME, DETAIL) else row.tone
+            return Tone.OFF if row.at_ms > self.shown_until_ms else Tone.MUTED if column in (TIME, DETAIL) else row.tone
         if role == MonoRole:
             return column == TIME
         if role == LinkRole:

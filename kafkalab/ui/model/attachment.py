@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from kafkalab.ui.language import tr
+
+ATTACHED_SOURCE: Final = "attached"
+"""The source in the recording of such a cluster, which needs the same kind of model when it is opened."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,6 +50,17 @@ class ChangeSet:
     """The lowest index of a row that existed before and was rewritten, -1: none."""
     timeline_added: int = 0
     """How many rows were appended at the end."""
+    is_jump: bool = False
+    """The model is at another moment, perhaps an earlier one, and all its objects are new."""
+
+    def add(self, later: ChangeSet) -> None:
+        """Include another change, apart from its rows of the timeline."""
+        self.parts |= later.parts
+        self.nodes |= later.nodes
+        self.topics |= later.topics
+        self.partitions |= later.partitions
+        self.clients |= later.clients
+        self.groups |= later.groups
 
     def touch_node(self, node_id: int) -> None:
         """A node came, went or changed."""

@@ -14,6 +14,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 from kafkalab.engine.why.history import EventHistory
 from kafkalab.ui.language import tr
@@ -36,7 +37,7 @@ from kafkalab.ui.model.progress import note_obstacles
 from kafkalab.ui.model.quorum import QuorumTracker
 from kafkalab.ui.model.rates import TimeSeries, is_sample_due
 from kafkalab.ui.model.replicas import ReplicaReports
-from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, HealthLevel, NodeState, ReplicaRole, Sign
+from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, HealthLevel, NodeState, ReplicaRole, Sign, Tone
 from kafkalab.ui.model.timeline.faults import FaultNarrator
 from kafkalab.ui.model.timeline.groups import GroupNarrator
 from kafkalab.ui.model.timeline.handshakes import HandshakeNarrator
@@ -70,6 +71,7 @@ class ClusterModel:
         self.rules: tuple[RuleState, ...] = ()  # in the order in which they are tried
         self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
         self.findings: tuple[Finding, ...] = ()  # the most urgent first
+        self.settings: Final[dict[tuple[str, str, str], ev.SettingChange]] = {}  # those changed since the start, by kind, resource and name
         self.attachment: Attachment | None = None
         """Set if the window is only a client of the cluster."""
         self.health = Health()
@@ -121,6 +123,7 @@ class ClusterModel:
                     ev.QuorumLeaderElected: self._quorum_leader_elected,
                     ev.PartitionChanged: self._partition_changed,
                     ev.FirstWriteAcknowledged: self._first_write_acknowledged,
+                    ev.SettingsChanged: self._settings_changed,
                     RebalanceStepped: self._groups.stepped,
                     ev.GroupStateChanged: self._group_state_changed,
                     **dict.fromkeys((ev.LinkCut, ev.LinkImpaired, ev.LinkHealed), self._link_changed),
@@ -135,6 +138,7 @@ class ClusterModel:
             **TransactionNarrator(self._timeline).event_writers,
             **HandshakeNarrator(self._timeline).event_writers,
             **fault_narrator.event_writers,
+            FailureNoted: self._write_failure,
         }
 
     # --- reading -------------------------------------------------------------------------------
@@ -271,6 +275,23 @@ class ClusterModel:
             and not self.faults.is_cut(broker_id, CLIENTS)
         )
 
+    # --- showing another moment ------------------------------------------------------------------
+
+    def alias(self) -> ClusterModel:
+        """An object with this model's state, for views to keep. :meth:`stand_for` gives it that of another."""
+        alias = object.__new__(type(self))
+        alias.stand_for(self)
+        return alias
+
+    def stand_for(self, other: ClusterModel) -> None:
+        """Share all attributes with another model from now on. Unlike a proxy, this does not slow the views' reading."""
+        self.__dict__ = other.__dict__
+
+    def jump(self) -> ChangeSet:
+        """The change after which views show everything anew."""
+        partitions = {one.topic_partition for topic in self.topics.values() for one in topic.partitions.values()}
+        return ChangeSet(set(Part), set(self.nodes), set(self.topics), partitions, set(self.clients), set(self.groups), is_jump=True)
+
     # --- feeding -------------------------------------------------------------------------------
 
     def expect_node(self, node_id: int, *, is_broker: bool, is_controller: bool, address: str = "") -> None:
@@ -406,6 +427,12 @@ class ClusterModel:
             self._group_narrator.group_state_held(event)
         else:
             self._group_narrator.group_state_changed(event, self._groups.state_changed(event, change))
+
+    def _settings_changed(self, event: ev.SettingsChanged, change: ChangeSet) -> None:
+        self.settings.update(((event.kind, event.name, one.name), one) for one in event.changes)
+
+    def _write_failure(self, event: FailureNoted) -> None:
+        self._timeline.tell(event, "✕", Tone.ERROR, Link.cluster())
 
     def _link_changed(self, event: ev.LinkCut | ev.LinkImpaired | ev.LinkHealed, change: ChangeSet) -> None:
         self._links_changed_at_ms = event.at_ms

@@ -7,6 +7,7 @@ older than the samples it is the age of the record there, which the table of gro
 
 from __future__ import annotations
 
+from array import array
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Mapping
@@ -34,8 +35,8 @@ class _Watermarks:
     __slots__ = ("offsets", "times_ms")
 
     def __init__(self) -> None:
-        self.times_ms: list[float] = []
-        self.offsets: list[int] = []
+        self.times_ms = array("d")
+        self.offsets = array("q")
 
     def add(self, at_ms: float, offset: int) -> None:
         if self.offsets:
@@ -43,8 +44,7 @@ class _Watermarks:
                 return
             if offset < self.offsets[-1]:
                 # The log was truncated, or deleted and created again: earlier samples do not apply to it.
-                self.times_ms.clear()
-                self.offsets.clear()
+                del self.times_ms[:], self.offsets[:]
         self.times_ms.append(at_ms)
         self.offsets.append(offset)
         if len(self.offsets) > WATERMARKS_KEPT_MAX:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import deque
+from array import array
 from typing import Final
 
 SAMPLE_INTERVAL_MS: Final = 250.0
@@ -73,18 +73,21 @@ class RateMeter:
 
 
 class TimeSeries:
-    """The last samples of a value, with their times."""
+    """The last samples of a value, with their times. In arrays, because a checkpoint of the model copies thousands of series."""
 
-    __slots__ = ("times_ms", "values")
+    __slots__ = ("_points_max", "times_ms", "values")
 
     def __init__(self, points_max: int = HISTORY_POINTS_MAX) -> None:
-        self.times_ms: deque[float] = deque(maxlen=points_max)
-        self.values: deque[float] = deque(maxlen=points_max)
+        self.times_ms = array("d")
+        self.values = array("d")
+        self._points_max = points_max
 
     def add(self, at_ms: float, value: float) -> None:
         """Append a sample; the oldest one is dropped if there are too many."""
         self.times_ms.append(at_ms)
         self.values.append(value)
+        if len(self.values) > self._points_max:
+            del self.times_ms[0], self.values[0]
 
     def __len__(self) -> int:
         return len(self.values)

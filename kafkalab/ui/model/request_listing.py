@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from operator import attrgetter
 from typing import Final, NamedTuple
 
-from kafkalab.engine.capture.history import ORDER, HistoryChange, RequestHistory, merged
+from kafkalab.engine.capture.history import ORDER, HistoryChange, RequestHistory, merged, rows_at
 from kafkalab.engine.capture.query import RequestFilter, parse_filter
 from kafkalab.engine.capture.row import Row
 from kafkalab.ui.model.client_entries import ClientEntry
@@ -74,6 +74,17 @@ class RequestListing:
             found += self._filter.select(new[at : at + step])
         self._finished = merged(self._finished, found) if self._finished else found
         return merged(list(self._finished), self._filter.select(history.unfinished))
+
+    def at(self, rows: list[Row], everything: list[Row], at_ms: float) -> list[Row]:
+        """What :meth:`advance` has returned, at an earlier moment. Rows that were waiting then are tested without their answers.
+
+        :param everything: all rows at that moment.
+        """
+        assert self._filter is not None, "the listing has advanced"
+        if not self._filter.tests:
+            return everything
+        waiting = self._filter.select([row for row in everything if not row.is_finished])
+        return merged([row for row in rows_at(rows, at_ms) if row.is_finished], waiting)
 
 
 def place_of(row: Row, rows: Sequence[Row]) -> int:

@@ -15,9 +15,11 @@ from PySide6.QtWidgets import QMainWindow, QMenu, QWidget
 from kafkalab.ui.bridge.calls import Call
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.jobs import Job, Jobs
+from kafkalab.ui.bridge.player import Player
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.bridge.undo import UndoStack
 from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link, LinkKind
@@ -32,6 +34,7 @@ from kafkalab.ui.shell.shortcuts import Shortcuts
 from kafkalab.ui.shell.stage import Build, Page, Stage, Tab
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.shell.top_bar import TopBar
+from kafkalab.ui.theme.formats import format_clock_second
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.painted_view import PaintedView
@@ -56,6 +59,8 @@ class WindowContext(QObject):
     """A ``ChangeSet`` at the pace at which text can be read, and at least once a second."""
     frame_changed = Signal(object)
     """A ``ChangeSet`` for each frame."""
+    moment_changed = Signal()
+    """The window has jumped to a moment of the past, or back to the present."""
     painted = Signal(float)  # milliseconds
     installed = Signal()
     """All features are installed."""
@@ -67,10 +72,18 @@ class WindowContext(QObject):
     help_requested = Signal(str)
     explanation_requested = Signal(object)  # Link, whose latest event the timeline is to show
 
-    def __init__(self, window: QMainWindow, cluster: ClusterModel, gateway: CommandGateway, settings: WindowSettings) -> None:
+    def __init__(
+        self, window: QMainWindow, live: ClusterModel, gateway: CommandGateway, settings: WindowSettings, *, has_cluster: bool = True
+    ) -> None:
         super().__init__(window)
         self.window = window
-        self.cluster = cluster
+        self.player = Player(live, self, has_cluster=has_cluster)
+        cluster = self.cluster = self.player.shown
+        """The model at the moment on show. Its parts are replaced by a jump, so views keep only the model itself."""
+        self.has_cluster = has_cluster
+        """False if the window shows a file."""
+        self.recording_words = ""
+        """What that file is."""
         self.gateway = gateway
         self.settings = settings
         """Layout and preferences, which ``--reset-window`` forgets."""
@@ -101,6 +114,8 @@ class WindowContext(QObject):
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
         self.appearance.theme_changed.connect(self.theme_changed)
+        self.player.jumped.connect(self.moment_changed)
+        gateway.why_not = self.registry.why_no_commands = self._why_no_commands
         self.undo.reported.connect(self.tell)
         self.undo.failed.connect(self.tell_failure)
         gateway.started.connect(self.registry.refresh)
@@ -116,6 +131,23 @@ class WindowContext(QObject):
     def theme(self) -> Theme:
         """The present theme."""
         return self.appearance.theme
+
+    @property
+    def is_past(self) -> bool:
+        """Whether the window shows a moment of the past, as it always does for a file."""
+        return self.player.is_past
+
+    def why_not_present(self) -> str:
+        """The sentence for a place that shows what only the running cluster knows; empty while the window is live."""
+        if not self.has_cluster:
+            return tr("A recording does not have this: only a running cluster can be asked for it.")
+        text = tr("This is asked of the running cluster, so it shows the present and not {time}.")
+        return text.format(time=format_clock_second(self.player.at_ms)) if self.is_past else ""
+
+    def _why_no_commands(self) -> str:
+        if not self.has_cluster:
+            return tr("A recording has no cluster that could carry out a command.")
+        return tr("Commands are off while the window shows the past. Go back to live first.") if self.is_past else ""
 
     @property
     def topic(self) -> str:
@@ -163,7 +195,7 @@ class WindowContext(QObject):
             return content
 
         tab = Tab(key, title, build_content, order, help_page)
-        tab.why_not = lambda: self._why_no_page(page, key)
+        tab.why_not = lambda: self.why_not_present() if tab.asks_cluster and not self.has_cluster else self._why_no_page(page, key)
         self.stage.add_tab(page, tab)
         self._tab_of.update(dict.fromkeys(shows, (page, key)))
         return tab
@@ -242,6 +274,11 @@ class WindowContext(QObject):
             self.selection.select(link)
         self.show_page(*self.home_of(link))
         self.link_shown.emit(link)
+
+    def show_moment(self, at_ms: float) -> None:
+        """Show the cluster as it was just after the event with this time, or say that it is not recorded."""
+        if not self.player.show_event(at_ms):
+            self.tell(tr("{time} is not in the recording.").format(time=format_clock_second(at_ms)))
 
     def diagnose(self, link: Link) -> Diagnosis | None:
         """What is wrong with a thing: the gravest diagnosis that a feature has."""

@@ -80,6 +80,7 @@ class Navigation:
                 menu="Edit",
                 order=22,
                 shortcut=keys.Find,
+                only_shows=True,
                 tip=tr("Goes to the filter of the current pane"),
             )
         )

@@ -1,16 +1,20 @@
-"""The Preferences dialog: language, theme, scale, motion and keyboard shortcuts. Each choice is saved at once."""
+"""The Preferences dialog: language, theme, scale, motion, the recording's bounds and keyboard shortcuts.
+
+Each choice is saved at once, the bounds when the dialog closes.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from PySide6.QtGui import QKeySequence
-from PySide6.QtWidgets import QCheckBox, QFormLayout, QKeySequenceEdit, QPushButton, QTabWidget, QWidget
+from PySide6.QtWidgets import QCheckBox, QFormLayout, QKeySequenceEdit, QPushButton, QSpinBox, QTabWidget, QWidget
 
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import LANGUAGES, SYSTEM, tr
 from kafkalab.ui.shell.appearance import SCALES
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.past import LENGTH, SIZE, Bound, apply_bounds
 from kafkalab.ui.shell.table_panel import TablePanel
 from kafkalab.ui.theme.style import CHOICES
 from kafkalab.ui.widgets.actions import Action
@@ -109,7 +113,7 @@ class ShortcutEditor(QWidget):
 
 
 class PreferencesDialog(FormDialog):
-    """Two tabs: appearance and keys. *Restore defaults* acts on the current one."""
+    """Three tabs: appearance, keys and recording. *Restore defaults* acts on the current one."""
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context.window, tr("Preferences"))
@@ -120,6 +124,8 @@ class PreferencesDialog(FormDialog):
         self.tabs.setAccessibleName(tr("Preferences"))
         self.tabs.addTab(self._appearance_page(), tr("Appearance"))
         self.tabs.addTab(self.shortcuts, tr("Keyboard shortcuts"))
+        self.recording = self._recording_page()
+        self.tabs.addTab(self.recording, tr("Recording"))
         self.body.addWidget(self.tabs)
         self.tabs.setFocus()
         self.restore = self.add_button(tr("Restore defaults"), self._restore_defaults)
@@ -148,7 +154,33 @@ class PreferencesDialog(FormDialog):
         form.addRow(tr("Saved in"), label(settings.path, "muted", selectable=True, wrap=True))
         return page
 
+    def _recording_page(self) -> QWidget:
+        page = QWidget()
+        form = QFormLayout(page)
+        form.setContentsMargins(DOCK_PADDING, 20, DOCK_PADDING, DOCK_PADDING)
+        form.setSpacing(12)
+        self.bounds: dict[Bound, QSpinBox] = {}
+        for bound, title in ((LENGTH, tr("Minutes to keep")), (SIZE, tr("Memory in MB"))):
+            field = self.bounds[bound] = QSpinBox(minimum=bound.low, maximum=bound.high, value=bound.read(self._context.settings))
+            field.setFixedWidth(120)
+            field.setAccessibleName(title)
+            form.addRow(title, field)
+        # Only at the end: on the way to 60, a typed 6 would cut the recording.
+        self.finished.connect(self._keep_bounds)
+        text = tr("The window records all the time, and forgets the oldest moments at either bound. Requests have a bound of their own.")
+        form.addRow(label(text, "muted", wrap=True))
+        return page
+
+    def _keep_bounds(self) -> None:
+        for bound, field in self.bounds.items():
+            self._context.settings.put(bound.key, field.value())
+        apply_bounds(self._context)
+
     def _restore_defaults(self) -> None:
+        if self.tabs.currentWidget() is self.recording:
+            for bound, field in self.bounds.items():
+                field.setValue(bound.default)
+            return
         if self.tabs.currentWidget() is self.shortcuts:
             self._context.shortcuts.reset()
             self.shortcuts.refresh()

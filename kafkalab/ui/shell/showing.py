@@ -28,6 +28,8 @@ class Showing(QObject):
         self._page_left = ""
         self._subject: Link | None = None
         self._is_returning = False
+        self._awaited: Link | None = None
+        """The thing whose page was left because the moment on show does not have it."""
         context.selection.changed.connect(self._selected)
         context.selection.returned.connect(self._returned)
         context.stage.page_changed.connect(self._page_changed)
@@ -54,6 +56,10 @@ class Showing(QObject):
         if was is not None and was.kind is page.kind is not LinkKind.CLIENT and not context.cluster.exists(was):
             self._subject = None
             context.show_page(page.place)
+            self._awaited = was if context.is_past else None
+            return
+        if self._awaited is not None and context.cluster.exists(self._awaited):
+            context.show_link(self._awaited)
             return
         if page.place and subject is not None and context.selection.link is None:
             # The page opened empty. Unless its first thing is selected, a later one that sorts before it would take the page.
@@ -111,7 +117,7 @@ class Showing(QObject):
             context.selection.select(context.stage.page.subject, left)
 
     def _arrange(self) -> None:
-        self._subject = None
+        self._subject = self._awaited = None
         self._context.registry.refresh()
         self.refresh()
         self.place_inspector()

@@ -82,6 +82,8 @@ class Tab(QWidget):
         """The kind of thing whose facts the tab shows, so that the inspector need not."""
         self.has_own_notice = False
         """Whether the content says itself what is wrong."""
+        self.asks_cluster = False
+        """Whether the content comes from the running cluster and not from the model, so that it has no past."""
         self.takes_focus = False
         """Whether a click on the tab puts the cursor into its field."""
         self.built: QWidget | None = None

@@ -49,6 +49,9 @@ QWidget[role="topbar"] {{ border-bottom: 1px solid {t.line}; }}
 QWidget[role="stage"], QScrollArea[role="stage"], QTableView[role="stage"] {{ background: {t.bg}; }}
 QTableView[role="stage"] QHeaderView, QTableView[role="stage"] QHeaderView::section {{ background: {t.bg}; }}
 QStackedWidget[role="stage"] {{ background: {t.bg}; }}
+QWidget[role="past"] {{ background: {t.selection}; border-bottom: 2px solid {t.accent}; }}
+QPushButton[role="live"] {{ background: transparent; border: none; color: {t.ok}; padding: 0; min-height: 18px; }}
+QPushButton[role="live"]:focus {{ text-decoration: underline; border: none; padding: 0; }}
 QWidget[role="status"] {{ background: {t.raised}; }}
 QWidget[role="fact"]:focus, QLabel[role="value"]:focus {{ background: {t.selection}; }}
 QFrame[role="hairline"] {{ background: {t.line}; border: none; }}

@@ -1,79 +1,75 @@
-"""The strip at the foot of the window: marks of the last minutes, the newest event, and work in progress.
+"""The strip at the foot of the window: the recorded time with its controls, the newest event, and work in progress.
 
 Dropped events and the frame rate appear only when they are bad.
 """
 
 from __future__ import annotations
 
-from math import ceil
+from collections.abc import Sequence
 from typing import Final
 
-from PySide6.QtCore import QRectF, Qt, Signal
-from PySide6.QtGui import QAction, QColor, QFont, QMouseEvent, QPaintEvent
-from PySide6.QtWidgets import QSizePolicy, QWidget
+from PySide6.QtCore import QPointF, QRectF, Qt
+from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent
+from PySide6.QtWidgets import QAbstractButton, QHBoxLayout, QMenu, QPushButton, QSizePolicy, QWidget
 
 from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.bridge.player import SPEEDS
 from kafkalab.ui.language import tr, translatable, trn
-from kafkalab.ui.model.states import Tone
-from kafkalab.ui.model.timeline.rows import TimelineRow
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.theme.fonts import mono_font
+from kafkalab.ui.shell.past import speed_action, speed_words
+from kafkalab.ui.shell.scrubber import Scrubber, tone_of
 from kafkalab.ui.theme.formats import format_clock_second, short_name
 from kafkalab.ui.theme.painter import Painter
-from kafkalab.ui.theme.tokens import FONT_CAPITALS_PX
+from kafkalab.ui.theme.plain_text import visible_lines, without_mnemonic
+from kafkalab.ui.theme.tokens import RADIUS_FIELD
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, LinkLabel, set_role
 from kafkalab.ui.widgets.boxes import hbox, vbox
 
 HEIGHT: Final = 54
-MINUTE_MS: Final = 60_000
-SPAN_MS: Final = 5 * MINUTE_MS
-MARKS_MAX: Final = 500
+LIVE_WIDTH: Final = 64
 SLOW_FRAME_MS: Final = 100.0
 """From this time for a frame on, the user notices that the window lags."""
 DROPPED_TIP: Final = translatable("Events that arrived faster than the window could take them. Rates and offsets are never dropped.")
 FRAMES_TIP: Final = translatable("Frames per second while something moves, and the 99th percentile of the time that a frame takes.")
 
+Shapes = Sequence[Sequence[tuple[int, int]]]
+"""Polygons around the middle of a button."""
+_PLAY: Final[Shapes] = (((-4, -6), (6, 0), (-4, 6)),)
+_PAUSE: Final[Shapes] = (((-4, -5), (-1, -5), (-1, 5), (-4, 5)), ((1, -5), (4, -5), (4, 5), (1, 5)))
+_NEXT: Final[Shapes] = (((-5, -5), (3, 0), (-5, 5)), ((3, -5), (5, -5), (5, 5), (3, 5)))
+_PREVIOUS: Final[Shapes] = tuple(tuple((-x, y) for x, y in shape) for shape in _NEXT)
 
-class _Marks(QWidget):
-    """A line of time that ends now, with a mark for each event. It is redrawn when it has moved by some pixels."""
 
-    clicked = Signal()
+class _Transport(QAbstractButton):
+    """A button with the sign of a media player. The signs are painted, because fonts give them different sizes."""
 
-    def __init__(self, context: WindowContext) -> None:
+    def __init__(self, context: WindowContext, action: str, shapes: Shapes) -> None:
         super().__init__()
         self._context = context
-        self._drawn: object = None
-        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self._name, self._action = action, context.registry[action]
+        self.shapes = shapes
+        self.setFixedSize(24, 22)
+        self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.clicked.connect(lambda: self._action.trigger())
+        self._action.changed.connect(self._follow)
+        self._follow()
 
-    def refresh(self) -> None:
-        cluster = self._context.cluster
-        state = cluster.now_ms // 2_000, cluster.timeline[-1].number if cluster.timeline else -1
-        if state != self._drawn:
-            self._drawn = state
-            self.update()
-
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        self.clicked.emit()
+    def _follow(self) -> None:
+        name, keys = without_mnemonic(self._action.text()), self._context.registry.keys_of(self._name)
+        self.setAccessibleName(name)
+        self.setToolTip(visible_lines(f"{name} ({keys})" if keys else name))
+        self.setEnabled(self._action.isEnabled())
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        cluster, theme, scale = self._context.cluster, self._context.theme, (self.width() - 3) / SPAN_MS
-        start_ms = cluster.now_ms - SPAN_MS
+        theme = self._context.theme
         with Painter(self) as painter:
-            painter.fillRect(0, 6, self.width(), 2, QColor(theme.line))
-            # The worse marks are drawn last, and so stay in sight.
-            for row in sorted(cluster.timeline[-MARKS_MAX:], key=lambda row: (row.tone is Tone.ERROR, row.tone is Tone.WARN)):
-                painter.fillRect(round((row.at_ms - start_ms) * scale), 1, 3, 12, QColor(theme.tone(_tone_of(row))))
-            font = QFont(mono_font())
-            font.setPixelSize(FONT_CAPITALS_PX)
-            painter.setFont(font)
-            painter.setPen(QColor(theme.muted))
-            for at_ms in range(max(0, ceil(start_ms / MINUTE_MS)) * MINUTE_MS, int(cluster.now_ms), MINUTE_MS):
-                area = QRectF(min(max((at_ms - start_ms) * scale - 18, 0), self.width() - 36), 13, 36, 12)
-                painter.drawText(area, int(Qt.AlignmentFlag.AlignCenter), format_clock_second(at_ms)[:5])
-
-
-def _tone_of(row: TimelineRow) -> Tone:
-    return Tone.MUTED if row.tone in (Tone.TEXT, Tone.OFF) else row.tone
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            painter.setPen(QColor(theme.accent) if self.hasFocus() else Qt.PenStyle.NoPen)
+            painter.drawRoundedRect(QRectF(self.rect()).adjusted(0.5, 0.5, -0.5, -0.5), RADIUS_FIELD, RADIUS_FIELD)
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(QColor(theme.line if not self.isEnabled() else theme.text if self._context.is_past else theme.muted))
+            for shape in self.shapes:
+                painter.drawPolygon([QPointF(self.width() / 2 + x, self.height() / 2 + y) for x, y in shape])
 
 
 class TimeStrip(QWidget):
@@ -84,8 +80,7 @@ class TimeStrip(QWidget):
         self._context = context
         self._frames = ""
         self.setFixedHeight(HEIGHT)
-        self._marks = _Marks(context)
-        self._marks.clicked.connect(timeline.trigger)
+        controls = self._make_controls()
         self._time, self._glyph = ElidedLabel("", "mono-muted"), ElidedLabel()
         self.newest = ElidedLabel()
         self.status = ElidedLabel("", "muted")
@@ -101,21 +96,58 @@ class TimeStrip(QWidget):
         row = hbox(spacing=8)
         for widget, stretch in ((self._time, 0), (self._glyph, 0), (self.newest, 2), (self.status, 1), (self.cancel, 0), (self.opener, 0)):
             row.addWidget(widget, stretch)
-        vbox((self._marks, 1), row, on=self, margins=(DOCK_PADDING, 4, DOCK_PADDING, 2), spacing=0)
+        vbox((controls, 1), row, on=self, margins=(DOCK_PADDING, 4, DOCK_PADDING, 2), spacing=0)
         context.gateway.busy_changed.connect(self.refresh)
+        context.player.pace_changed.connect(self._show_pace)
+        self._show_pace()
         self.refresh()
+
+    def _make_controls(self) -> QHBoxLayout:
+        """All of them are always there, so that the line keeps its place when a drag leaves the present."""
+        context = self._context
+        self.scrubber = Scrubber(context)
+        self.play = _Transport(context, "time.play", _PAUSE)
+        self.speed, self.live = QPushButton(), QPushButton()
+        speeds = QMenu(self.speed)
+        speeds.addActions([context.registry[speed_action(speed)] for speed in SPEEDS])
+        self.speed.setMenu(speeds)
+        self.speed.setProperty("role", "hint")
+        self.speed.setFixedWidth(56)
+        self.speed.setAccessibleName(tr("Speed of playing"))
+        self.speed.setToolTip(tr("Speed of playing"))
+        self.live.setFixedWidth(LIVE_WIDTH)
+        self.live.clicked.connect(lambda: context.player.go_live())
+        row = hbox(spacing=2)
+        for widget in (_Transport(context, "time.previous", _PREVIOUS), self.play, _Transport(context, "time.next", _NEXT), self.speed):
+            row.addWidget(widget, 0, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(self.scrubber, 1)
+        row.addWidget(self.live, 0, Qt.AlignmentFlag.AlignTop)
+        self.live.setVisible(context.has_cluster)
+        return row
+
+    def _show_pace(self) -> None:
+        player = self._context.player
+        self.play.shapes = _PAUSE if player.pace else _PLAY
+        self.speed.setText(speed_words(player.speed) + " ▾")
+        self.live.setText(("○ " if player.is_past else "● ") + tr("Live"))
+        self.live.setToolTip(visible_lines(tr("Back to live") if player.is_past else tr("The window shows the present.")))
+        set_role(self.live, "link" if player.is_past else "live")
+        self.update()
 
     def refresh(self) -> None:
         """Show the present state."""
         cluster = self._context.cluster
-        self._marks.refresh()
+        self.scrubber.refresh()
         if cluster.timeline:
             row = cluster.timeline[-1]
             self._time.set_text(format_clock_second(row.at_ms))
             self._glyph.set_text(row.glyph)
-            set_role(self._glyph, _tone_of(row).value)
+            set_role(self._glyph, tone_of(row).value)
             words = " · ".join(filter(None, (row.headline, row.detail)))
             self.newest.set_text(words.replace(row.link.name, short_name(row.link.name)))
+        else:
+            for line in (self._time, self._glyph, self.newest):
+                line.set_text("")
         jobs = self._named_jobs()
         busy = [job.text for job in jobs] + [command.text for command in self._context.gateway.under_way]
         texts = [busy[0].removesuffix("…") + "…" + (f" (+{len(busy) - 1})" if busy[1:] else "")] if busy else []

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
+from math import inf
 from typing import Final
 
 from PySide6.QtCore import QModelIndex, QPoint, Qt, Signal
@@ -26,7 +28,7 @@ from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock, format_count
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
-from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState, LinkLabel
 from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.filter_field import FilterField
 from kafkalab.ui.widgets.row_table import RowTable
@@ -40,6 +42,9 @@ class TimelinePanel(QWidget):
 
     context_requested = Signal(object, QPoint)
     activated = Signal(object)
+    why_requested = Signal(object)  # Event
+    moment_chosen = Signal(float)
+    """The time of a row that was clicked; in the past also of one that the keys have reached."""
 
     def __init__(self, cluster: ClusterModel, selection: Selection, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -68,6 +73,10 @@ class TimelinePanel(QWidget):
         self.follow.setToolTip(tr("Keeps the newest row in view. Scrolling up turns it off."))
         self.follow.setAccessibleName(tr("Follow the newest row"))
         self.follow.toggled.connect(self._follow_toggled)
+
+        self.why = LinkLabel(tr("Why?"))
+        self.why.setToolTip(tr("The recorded facts that led to the selected row, or to the newest"))
+        self.why.clicked.connect(self._ask_why)
 
         self._empty = EmptyState(tr("Events appear here with their causes: elections, fencing, rebalances, kills."), role="panel")
         self._nothing = EmptyState("", role="panel")
@@ -108,6 +117,22 @@ class TimelinePanel(QWidget):
         self._show_page()
         if self.follow.isChecked():
             self._to_end()
+
+    def show_moment(self, at_ms: float | None) -> None:
+        """Grey the rows after a moment of the past, and keep the last one before it in view. None: the window is live."""
+        model, was_live = self._model, self._model.shown_until_ms == inf
+        before = self._rows_until()
+        model.shown_until_ms = inf if at_ms is None else at_ms
+        if was_live != (at_ms is None):
+            self.follow.setChecked(at_ms is None)
+        if (count := self._rows_until()) != before:
+            self._table.viewport().update()
+            if at_ms is not None and not self._following:
+                self._table.scrollTo(model.index(max(count - 1, 0), TIME))
+
+    def _rows_until(self) -> int:
+        model = self._model
+        return bisect_right(range(model.rowCount()), model.shown_until_ms, key=lambda row: getattr(model.row_at(row), "at_ms", inf))
 
     def reveal(self, link: Link) -> bool:
         """Scroll to the latest row about a thing; clear the filter if it hides that row. False when there is none."""
@@ -175,19 +200,21 @@ class TimelinePanel(QWidget):
             self._table.verticalScrollBar().setValue(last)
 
     def _scrolled(self, value: int) -> None:
-        if not self._scrolling:
+        if not self._scrolling and self._model.shown_until_ms == inf:
             self.follow.setChecked(value >= self._table.verticalScrollBar().maximum())
 
-    def _current_changed(self, current: QModelIndex) -> None:
-        link = current.data(LinkRole)
-        if isinstance(link, Link) and not self._following:
+    def _current_changed(self, current: QModelIndex, _before: object = None, *, is_clicked: bool = False) -> None:
+        row = self._model.row_at(current.row())
+        if row is not None and not self._following:
             self._following = True
-            self._selection.select(link)
+            if is_clicked or self._model.shown_until_ms < inf:
+                self.moment_chosen.emit(row.at_ms)
+            self._selection.select(row.link)
             self._following = False
 
     def _clicked(self, index: QModelIndex) -> None:
         # currentRowChanged says nothing when the current row is clicked again.
-        self._current_changed(index)
+        self._current_changed(index, is_clicked=True)
 
     def _selected_elsewhere(self, link: Link | None) -> None:
         if self._following:
@@ -212,11 +239,21 @@ class TimelinePanel(QWidget):
         if isinstance(link, Link):
             self.activated.emit(link)
 
+    def _ask_why(self) -> None:
+        index = self._table.currentIndex()
+        if (
+            self._model.rowCount()
+            and (row := self._model.row_at(index.row() if index.isValid() else self._model.rowCount() - 1)) is not None
+        ):
+            self.why_requested.emit(row.event)
+
     def _menu(self, menu: QMenu, index: QModelIndex) -> None:
         row = self._model.row_at(index.row())
         if row is None:
             return
         menu.addAction(caption(tr("Go to {thing}").format(thing=row.link)), lambda: self.activated.emit(row.link))
+        menu.addAction(tr("Show this moment"), lambda: self.moment_chosen.emit(row.at_ms))
+        menu.addAction(tr("Why?"), lambda: self.why_requested.emit(row.event))
         menu.addSeparator()
         menu.addAction(caption(tr("Show only {thing}").format(thing=row.link)), lambda: self.filter.setText(str(row.link)))
         menu.addAction(tr("Show only events of this kind"), lambda: self.filter.setText(row.kind))

@@ -21,10 +21,32 @@ def add_window_actions(context: WindowContext) -> None:
     add, window, keys = context.registry.add, context.window, QKeySequence.StandardKey
     # Windows has no standard keys for Quit and Preferences.
     add(Action("app.quit", tr("Quit"), window.close, menu="File", order=90, shortcut="Ctrl+Q"))
-    add(Action("edit.preferences", tr("Preferences…"), partial(_show_preferences, context), menu="Edit", order=90, shortcut="Ctrl+,"))
+    add(
+        Action(
+            "edit.preferences",
+            tr("Preferences…"),
+            partial(_show_preferences, context),
+            menu="Edit",
+            order=90,
+            shortcut="Ctrl+,",
+            only_shows=True,
+        )
+    )
     add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help", order=11))
     tip = tr("Copies the selected row, or the details of the selection")
-    add(Action("edit.copy", tr("Copy"), partial(_copy, context), menu="Edit", order=20, shortcut=keys.Copy, tip=tip, in_palette=False))
+    add(
+        Action(
+            "edit.copy",
+            tr("Copy"),
+            partial(_copy, context),
+            menu="Edit",
+            order=20,
+            shortcut=keys.Copy,
+            tip=tip,
+            in_palette=False,
+            only_shows=True,
+        )
+    )
     add(
         Action(
             "window.full",
@@ -43,6 +65,7 @@ def add_window_actions(context: WindowContext) -> None:
             order=21,
             on=[LinkKind.CLUSTER],
             shortcut="Ctrl+Shift+C",
+            only_shows=True,
             why_not=lambda: "" if context.bootstrap else tr("The bootstrap address is not known yet."),
         ),
     )

@@ -48,6 +48,18 @@ class Action:
     destroys: bool = False
     checkable: bool = False
     in_palette: bool = True
+    only_shows: bool = False
+    """It changes nothing in the cluster, and so works in the past too. Those of File, View and Help need not say so."""
+
+    @property
+    def needs_present(self) -> bool:
+        """Whether it is off while the window shows the past."""
+        return not (
+            self.only_shows
+            or self.menu in ("File", "View", "Help")
+            or self.id.startswith(("go.", "view.", "layout."))
+            or self.id.endswith(".show")
+        )
 
 
 class ActionRegistry(QObject):
@@ -62,6 +74,8 @@ class ActionRegistry(QObject):
         self._actions: dict[str, tuple[Action, QAction]] = {}
         self.restriction: Callable[[str], str] = lambda name: ""
         """Why the cluster does not allow the action of this id at all; empty if it does."""
+        self.why_no_commands: Callable[[], str] = str
+        """Why the actions that need the present are off now; empty if they are not."""
 
     def add(self, *actions: Action) -> QAction:
         """Register actions, and return the ``QAction`` of the last one."""
@@ -98,10 +112,11 @@ class ActionRegistry(QObject):
 
     def refresh(self) -> None:
         """Update the text, tooltip and enabled state of every action."""
+        in_past = self.why_no_commands()
         for action, shown in self._actions.values():
             if action.label is not None:
                 shown.setText(caption(action.label()))
-            reason = self.restriction(action.id) or action.why_not()
+            reason = (in_past if in_past and action.needs_present else "") or self.restriction(action.id) or action.why_not()
             shown.setEnabled(not reason)
             shown.setToolTip(visible_lines(reason or _tip_of(action)))
         self.refreshed.emit()

@@ -56,7 +56,7 @@ def open_window(lab: Lab, folder: Path) -> Iterator[LiveWindow]:
     gateway = CommandGateway(lab, Workload, node_name=model.node_name)
     window = MainWindow(model, gateway, QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat))
     reader = lab.hub.open_reader()
-    pump = EventPump(reader, model, parent=window)
+    pump = EventPump(reader, window.history, parent=window)
     pump.changed.connect(window.apply)
     pump.start()
     window.resize(1366, 768)

@@ -26,6 +26,7 @@ class Roster(QObject):
         self._entries: dict[EntryKey, ClientEntry] = {}
         self._made_at_ms = -1.0
         self._key: EntryKey | None = None
+        context.moment_changed.connect(self._forget)
         if follows:
             context.selection.changed.connect(self._follow)
 
@@ -36,6 +37,9 @@ class Roster(QObject):
         if self._made_at_ms != cluster.now_ms:
             self._entries, self._made_at_ms = client_entries(cluster), cluster.now_ms
         return self._entries
+
+    def _forget(self) -> None:
+        self._made_at_ms = -1.0
 
     @property
     def chosen(self) -> ClientEntry | None:

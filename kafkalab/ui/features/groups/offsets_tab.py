@@ -124,7 +124,8 @@ class OffsetsTab(StageView):
 
     def apply(self, changes: ChangeSet) -> None:
         """A reset that waits is also carried out while the tab is hidden."""
-        self._start_waiting()
+        if not self._context.is_past:
+            self._start_waiting()
         super().apply(changes)
 
     def refresh(self) -> None:
@@ -164,11 +165,11 @@ class OffsetsTab(StageView):
             self._preview.ask(self._reset.plan, self._previewed)
         group = self._context.cluster.groups.get(self._group_id)
         members, is_waiting = len(group.members) if group else 0, self._group_id in self._waiting
-        locked = why_read_only(self._context.cluster.attachment)
+        locked = why_read_only(self._context.cluster.attachment) or self._context.gateway.why_not()
         rows = [OffsetRow(one.partition, one.old.offset if one.old else -1, one.new, one.log) for one in self._changes]
         self.table.source.set_rows(rows or (self._present_rows(group) if group else []))
         self.tool_line.show_tool(self._reset.tool if self._reset else ())
-        self.form.setEnabled(not is_waiting)
+        self.form.setEnabled(not is_waiting and not self._context.is_past)
         self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset once it is empty") if members else tr("Reset offsets"))
         self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
         self.button.setToolTip(visible_lines(locked or tr("Kafka resets only a group without members.")))

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtCore import QObject
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage import GROUP
@@ -29,8 +30,9 @@ class RecordTimes(QObject):
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context)
         self._context = context
-        self._cluster = context.cluster
-        self._tracker = context.cluster.group_tracker
+        self._cluster = context.player.history.live
+        self._history = context.player.history
+        self._tracker = self._history.live.group_tracker
         self._due: list[tuple[Place, int, int]] = []
         context.changed.connect(self._ask_if_due)
 
@@ -43,12 +45,16 @@ class RecordTimes(QObject):
 
     def _ask_if_due(self) -> None:
         stage = self._context.stage
-        self._tracker.is_fetching_times = stage.current == GROUP or stage.tab.key == "groups"
-        if not self._tracker.is_fetching_times or not self._query.is_due(ASK_INTERVAL_S):
+        is_wanted = not self._context.is_past and (stage.current == GROUP or stage.tab.key == "groups")
+        if is_wanted != self._tracker.is_fetching_times:
+            self._history.edit(partial(_set_fetching, is_wanted))
+        if not is_wanted or not self._query.is_due(ASK_INTERVAL_S):
             return
         if due := self._due or self._without_times(list(self._cluster.groups.values())):
             self._due = due[FETCHES_MAX:]
-            self._query.ask(lambda client: _record_times(client, due[:FETCHES_MAX]), self._tracker.record_times.update)
+            self._query.ask(
+                lambda client: _record_times(client, due[:FETCHES_MAX]), lambda times: self._history.edit(partial(_add_times, times))
+            )
 
     def _without_times(self, groups: list[Group]) -> list[tuple[Place, int, int]]:
         """The committed offsets whose age only their record can tell, each with the log's start offset."""
@@ -61,6 +67,14 @@ class RecordTimes(QObject):
             and self._tracker.record_times.get((group.group_id, tp), (-1,))[0] != place.committed
             and (partition := self._cluster.partition(*tp)) is not None
         ]
+
+
+def _set_fetching(is_fetching: bool, cluster: ClusterModel) -> None:
+    cluster.group_tracker.is_fetching_times = is_fetching
+
+
+def _add_times(times: dict[Place, tuple[int, int]], cluster: ClusterModel) -> None:
+    cluster.group_tracker.record_times.update(times)
 
 
 def _record_times(client: KafkaClient, due: list[tuple[Place, int, int]]) -> dict[Place, tuple[int, int]]:

@@ -91,6 +91,7 @@ class ClusterView(PaintedView):
         self._stale = _Stale()
         self._figures: dict[int, tuple[int, str]] = {}  # of each hexagon in the picture
         self._moved_at = 0.0
+        self.pace = 1.0
         self.interval_ms = 0  # of the animation; 0 while nothing moves
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
@@ -171,7 +172,7 @@ class ClusterView(PaintedView):
         self.update()
 
     def _wanted_interval_ms(self) -> int:
-        if self.reduce_motion or not self.isVisible() or self.window().isMinimized():
+        if self.reduce_motion or not self.pace or not self.isVisible() or self.window().isMinimized():
             return 0
         if self._has_votes() or self.traffic.top_speed * CALM_INTERVAL_MS / 1000 > CALM_STEP_PX:
             return ANIMATION_INTERVAL_MS
@@ -184,7 +185,7 @@ class ClusterView(PaintedView):
         self.frame_due.emit()
         now = perf_counter()
         span_s, self._moved_at = min(now - self._moved_at, 0.1), now
-        self.traffic.advance(span_s)
+        self.traffic.advance(span_s * self.pace)
         if self._has_votes():
             self.update()
         else:
@@ -206,6 +207,11 @@ class ClusterView(PaintedView):
     def set_reduce_motion(self, reduce: bool) -> None:
         """Show arrowheads in place of dots."""
         super().set_reduce_motion(reduce)
+        self._animate_if_needed()
+
+    def set_pace(self, pace: float) -> None:
+        """Let the dots move as fast as the model's time passes: not at all while the past stands still."""
+        self.pace = pace
         self._animate_if_needed()
 
     # --- painting ------------------------------------------------------------------------------

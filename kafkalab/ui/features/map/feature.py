@@ -50,6 +50,7 @@ def install(context: WindowContext) -> None:
         )
     )
     view = ClusterView(cluster, offers=Offers(context))
+    context.player.pace_changed.connect(lambda: view.set_pace(context.player.pace))
     tab = context.add_tab(CLUSTER, "main", tr("Map"), lambda: view, order=10, shows=[LinkKind.LINK])
     tab.facts, tab.has_own_notice = lambda: text_table(*view.facts()), True
     tab.content()

@@ -39,7 +39,7 @@ class Offers(QObject):
     def notice(self) -> Notice | None:
         """The open offers; None if there are none."""
         brokers = self._context.cluster.brokers
-        if not self._open or not brokers or any(one.state is not NodeState.IN_SERVICE for one in brokers):
+        if not self._open or self._context.is_past or not brokers or any(one.state is not NodeState.IN_SERVICE for one in brokers):
             return None
         middle = brokers[len(brokers) // 2]
         offers = (

@@ -29,8 +29,11 @@ def install(context: WindowContext) -> None:
         if (page := visible_page(context)) is not None:
             page.reload()
 
-    context.add_tab(TOPIC, "records", tr("Records"), build, order=20, help_page="records.md")
-    context.add_tab(CLUSTER, "metadata_log", tr("Metadata log"), partial(build, is_metadata_log=True), order=32, help_page="records.md")
+    context.add_tab(TOPIC, "records", tr("Records"), build, order=20, help_page="records.md").asks_cluster = True
+    tab = context.add_tab(
+        CLUSTER, "metadata_log", tr("Metadata log"), partial(build, is_metadata_log=True), order=32, help_page="records.md"
+    )
+    tab.asks_cluster = True
     context.registry.add(
         Action(
             "records.show",
@@ -48,6 +51,7 @@ def install(context: WindowContext) -> None:
             reload,
             menu="Records",
             shortcut="F5",
+            only_shows=True,
             why_not=lambda: "" if visible_page(context) else tr("Open the records of a topic first."),
         ),
     )

@@ -52,6 +52,7 @@ class _Requests:
         from kafkalab.ui.bridge.request_feed import RequestFeed
 
         feed = RequestFeed(self._context, self._context.gateway, self._context.jobs, self._wording.of)
+        feed.until_ms = lambda: self._context.player.at_ms if self._context.is_past else None
         feed.advanced.connect(self._follow)
         return feed
 
@@ -66,7 +67,7 @@ class _Requests:
         return self._views[-1]
 
     def heading(self) -> Heading:
-        if (snapshot := self._snapshot) is None or not snapshot.capacity_bytes:
+        if (snapshot := self._snapshot) is None or not snapshot.capacity_bytes or self._context.is_past:
             return Heading(tr("Requests"))
         size = tr("{used} of {size} captured").format(used=format_bytes(snapshot.size_bytes), size=format_bytes(snapshot.capacity_bytes))
         return Heading(tr("Requests"), (size, tr("with requests between nodes") if snapshot.has_nodes else ""))
@@ -85,6 +86,7 @@ class _Requests:
                 "requests.export",
                 tr("Export…"),
                 self._export,
+                only_shows=True,
                 tip=tr("Saves the requests that the list shows as JSON Lines, or for Wireshark"),
                 why_not=lambda: self._why_no_list() or ("" if self._view and self._view.model.rows else tr("The list is empty.")),
             ),
@@ -92,6 +94,7 @@ class _Requests:
                 "requests.export_lanes",
                 tr("Export lanes as image…"),
                 self._export_lanes,
+                only_shows=True,
                 why_not=lambda: "" if self._view and self._view.table.has_lanes else tr("Show the requests as lanes first."),
             ),
             action(
@@ -129,7 +132,17 @@ class _Requests:
         ):
             why_not = partial(self._why_no_trail, name, lack)
             self._context.registry.add(
-                Action(name, title, partial(self._follow_trail, name), menu=REQUESTS, order=60, on=[REQUEST], tip=tip, why_not=why_not)
+                Action(
+                    name,
+                    title,
+                    partial(self._follow_trail, name),
+                    menu=REQUESTS,
+                    order=60,
+                    on=[REQUEST],
+                    tip=tip,
+                    why_not=why_not,
+                    only_shows=True,
+                )
             )
 
     def _why_no_list(self) -> str:

@@ -81,6 +81,7 @@ class RequestsView(QWidget):
         self._feed.progressed.connect(self._show_progress)
         self._feed.failed.connect(self._show_failure)
         self._context.changed.connect(self._follow_client)
+        self._context.moment_changed.connect(self._begin_anew)
         self._context.selection.changed.connect(self._follow_client)
         self.bar.filter_changed.connect(self._ask)
         self.bar.help_requested.connect(partial(self._context.show_help, "requests.md#filters"))
@@ -131,6 +132,14 @@ class RequestsView(QWidget):
         if self.isVisible():
             self._listing, self._asked_s = RequestListing("" if self.picking else self.bar.field.text(), self._scope()), time.monotonic()
             self._feed.serve(self._listing)
+
+    def _begin_anew(self) -> None:
+        """After a jump no row stays, not even one that the user is reading: it may not have been there yet."""
+        self._shown = None
+        if self.picking is None:
+            self._ask()
+        else:
+            self.pick(self.picking.picked, as_lanes=self.table.has_lanes)
 
     def _follow_client(self) -> None:
         if self.isVisible() and (scope := self._scope()) is not None and scope != self._listing.scope:

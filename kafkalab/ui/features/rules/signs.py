@@ -40,7 +40,7 @@ class RuleMark(QPushButton):
         self.setVisible(bool(held or live))
         context.registry.refresh()
         fresh, self._known = [one for key, one in held.items() if key not in self._known], set(held)
-        if fresh:
+        if fresh and not context.is_past:
             QApplication.alert(context.window)
             text = tr("Rule {rule} holds the {api} request of {client}.")
             # The message must not cover a failure that the user has not read yet.

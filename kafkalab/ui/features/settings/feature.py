@@ -31,8 +31,11 @@ def install(context: WindowContext) -> None:
 
         ask_to_alter(context, order)
 
-    context.add_tab(TOPIC, "settings", tr("Settings"), of_topic, order=40, help_page="topics.md#settings").takes_focus = True
-    context.add_tab(CLUSTER, "settings", tr("Settings"), of_cluster, order=35, help_page="window.md#settings").takes_focus = True
+    for tab in (
+        context.add_tab(TOPIC, "settings", tr("Settings"), of_topic, order=40, help_page="topics.md#settings"),
+        context.add_tab(CLUSTER, "settings", tr("Settings"), of_cluster, order=35, help_page="window.md#settings"),
+    ):
+        tab.takes_focus = tab.asks_cluster = True
     for command in ("alter_topic", "alter_brokers"):
         context.questions.add(command, ask)
     show = partial(context.show_field, CLUSTER, "settings")

@@ -57,9 +57,9 @@ class ReplicasTab(StageView):
             old.setParent(None)
             old.deleteLater()
         self.grid.source.set_rows(partitions)
-        if name and self._query.is_due(ASK_INTERVAL_S):
+        if name and not self._context.is_past and self._query.is_due(ASK_INTERVAL_S):
             self._query.ask(partial(topic_values, topics=[name], names=THROTTLED_REPLICAS), self._throttles.update)
-        is_throttled = any(self._throttles.get(name, {}).values())
+        is_throttled = not self._context.is_past and any(self._throttles.get(name, {}).values())
         if moving := [one for one in partitions if one.is_moving]:
             self.status.say(" · ".join([_progress(moving), *([tr("throttled")] if is_throttled else [])]), "strong")
         elif is_throttled:

@@ -77,7 +77,7 @@ class SampleTraffic(QObject):
         status, link = self._gateway.workload_status(), self._context.selection.link
         client = self._context.cluster.clients.get(link.name) if link is not None and link.kind is LinkKind.CLIENT else None
         is_sample = client is not None and status is not None and client.kind == "producer" and client.client_ids == {status.client_id}
-        self.controls.setVisible(is_sample and self._gateway.workload_running)
+        self.controls.setVisible(is_sample and self._gateway.workload_running and not self._context.is_past)
         if is_sample:
             self.controls.show_status(status)
         if self._dialog is not None and self._dialog[0].isVisible():

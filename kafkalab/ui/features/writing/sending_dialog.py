@@ -75,7 +75,8 @@ class SendingDialog(RecordsDialog):
             self.sending = None
 
     def submit(self) -> None:
-        if reason := why_read_only(self.context.cluster.attachment) or ("" if self.topic.currentText() else tr("Choose a topic")):
+        refusal = why_read_only(self.context.cluster.attachment) or self.context.gateway.why_not()
+        if reason := refusal or ("" if self.topic.currentText() else tr("Choose a topic")):
             self.say(reason, "error")
             return
         try:

@@ -1,0 +1,110 @@
+"""The window over a recording's file, without a cluster."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import NoReturn
+
+from PySide6.QtCore import QObject, QSettings, QTimer, Signal
+
+from kafkalab.engine.cluster.command import Call
+from kafkalab.engine.cluster.commands import ForwardedCommands
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.recording.recording import Recording
+from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.bridge.recording_feed import RecordingFeed
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.attached_cluster import AttachedModel
+from kafkalab.ui.model.attachment import ATTACHED_SOURCE, Attachment
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.theme.formats import format_clock
+from kafkalab.ui.theme.plain_text import window_title
+
+
+class _RecordedHost(ForwardedCommands):
+    """Has the file's requests and no address, so that the window connects to nothing that a file names."""
+
+    def __init__(self, recording: Recording) -> None:
+        self.read_requests = recording.read_requests
+
+    def _refuse(self) -> NoReturn:
+        raise HostError(translatable("The cluster is not running."))
+
+    def start(self) -> None:
+        self._refuse()
+
+    def wait_until_ready(self, timeout: float) -> None:
+        self._refuse()
+
+    def carry_out(self, call: Call) -> object:
+        self._refuse()
+
+    bootstrap_servers = access = reach = property(_refuse)
+
+
+class RecordingWindow(QObject):
+    """Goes to the wanted moment as soon as it is read, unless the user has moved by then.
+
+    :param at_ms: by default the recording's failure, or else its end.
+    """
+
+    closed = Signal()
+
+    def __init__(self, path: Path, recording: Recording, settings: QSettings, at_ms: float | None = None) -> None:
+        super().__init__()
+        about = recording.about
+        model = AttachedModel(Attachment(about.bootstrap_servers, is_read_only=True)) if about.source == ATTACHED_SOURCE else ClusterModel()
+        for node in about.nodes:
+            model.expect_node(node.node_id, is_broker=node.is_broker, is_controller=node.is_controller, address=node.address)
+        self._gateway = CommandGateway(_RecordedHost(recording), parent=self, node_name=model.node_name)
+        self.window = MainWindow(model, self._gateway, settings, has_cluster=False)
+        self.window.setWindowTitle(window_title(f"{path.name} – KafkaLab"))
+        self.window.stage.show_page(CLUSTER, "main")
+        self.window.closing.connect(self._close)
+        self._recording = recording
+        self._name = " · ".join(filter(None, (path.name, about.title, "" if about.has_contents else tr("without keys and values"))))
+        self._wanted_ms: float | None = at_ms or about.failure_ms or recording.end_ms
+        self.feed = RecordingFeed(recording, self.window.history, self)
+        self.feed.changed.connect(self.window.apply)
+        self.feed.advanced.connect(self._follow_reading)
+        self._has_begun = False
+        self.window.context.moment_changed.connect(self._leave_to_user)
+        if recording.warning:
+            self.window.tell(tr_message(recording.warning), error=True)
+        self.feed.read_some()
+
+    def _follow_reading(self) -> None:
+        context, history, recording = self.window.context, self.window.history, self._recording
+        context.recording_words = self._name
+        if self.feed.is_reading:
+            share = (history.end_ms - recording.start_ms) / max(recording.end_ms - recording.start_ms, 1)
+            context.recording_words += " · " + tr("reading… {percent} %").format(percent=int(100 * share))
+        if self._wanted_ms is not None and (history.end_ms > self._wanted_ms or not self.feed.is_reading):
+            context.player.show(history.moment_of(self._wanted_ms))
+        elif not self._has_begun:
+            context.player.show(history.start_ms)
+        self._has_begun = True
+        if self.feed.is_damaged:
+            text = tr("The recording is damaged, and is shown up to {time}.").format(time=format_clock(history.end_ms))
+            context.tell(tr("The recording is damaged, and nothing of it can be shown.") if history.is_empty else text, error=True)
+        self.window.past_bar.refresh()
+        self.window.strip.refresh()
+
+    def _leave_to_user(self) -> None:
+        if self._has_begun:
+            self._wanted_ms = None
+
+    def _close(self) -> None:
+        self.feed.stop()
+        self._gateway.close()
+        # Qt ignores a close inside the event of another.
+        QTimer.singleShot(0, self, self._finish)
+
+    def _finish(self) -> None:
+        self.window.finish_closing()
+        self.window.deleteLater()
+        self.deleteLater()
+        self.closed.emit()

@@ -1,0 +1,114 @@
+"""The ways to a recording's file: the File menu, a drop, and the system's request. Each file gets a window of its own."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QEvent, QObject, QSettings, Signal
+from PySide6.QtGui import QFileOpenEvent
+from PySide6.QtWidgets import QApplication, QFileDialog
+
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+if TYPE_CHECKING:
+    from kafkalab.app.recording_window import RecordingWindow
+    from kafkalab.engine.recording.recording import Recording
+
+
+class Application(QApplication):
+    """On macOS a double click on a file reaches the program as an event, and not on its command line."""
+
+    file_asked = Signal(object)  # Path
+
+    def event(self, event: QEvent) -> bool:
+        if isinstance(event, QFileOpenEvent) and event.file():
+            self.file_asked.emit(Path(event.file()))
+            return True
+        return super().event(event)
+
+
+class Recordings(QObject):
+    """The open windows of files. A cluster's window runs on beside them."""
+
+    all_closed = Signal()
+
+    def __init__(self, app: QApplication, settings: QSettings) -> None:
+        super().__init__()
+        self.windows: list[RecordingWindow] = []
+        self._settings = settings
+        self._contexts: list[WindowContext] = []
+        if isinstance(app, Application):
+            app.file_asked.connect(self._open_for_system)
+
+    def offer(self, context: WindowContext) -> None:
+        """Let the user of a window open files."""
+        self._contexts.append(context)
+        context.closing.connect(lambda: self._contexts.remove(context))
+        context.add_drop_handler(tr("Open as a recording"), _looks_like_recording, lambda path: self.open(context, path))
+        context.registry.add(
+            Action(
+                "recordings.open",
+                tr("Open recording…"),
+                lambda: self._ask(context),
+                menu="File",
+                order=20,
+                shortcut="Ctrl+Shift+O",
+                tip=tr("Shows a saved recording in a window of its own"),
+            )
+        )
+
+    def open(self, context: WindowContext, path: Path) -> None:
+        """Read a file in the background and show it. If it is refused, the window that has asked says why."""
+        from kafkalab.engine.recording.file import open_recording
+
+        context.jobs.start(
+            lambda _: open_recording(path),
+            text=tr("Opening {path}").format(path=path),
+            on_result=lambda recording: self.show(path, recording),
+            on_error=lambda error: context.tell(tr_message(str(error)), error=True),
+        )
+
+    def show(self, path: Path, recording: Recording, at_ms: float | None = None) -> RecordingWindow:
+        """Show a recording that has been read."""
+        from kafkalab.app.recording_window import RecordingWindow
+
+        opened = RecordingWindow(path, recording, self._settings, at_ms)
+        self.windows.append(opened)
+        opened.closed.connect(lambda: self._forget(opened))
+        self.offer(opened.window.context)
+        opened.window.show()
+        return opened
+
+    def close(self) -> None:
+        """Close all windows."""
+        for opened in self.windows:
+            opened.window.leave()
+
+    def _forget(self, opened: RecordingWindow) -> None:
+        self.windows.remove(opened)
+        if not self.windows:
+            self.all_closed.emit()
+
+    def _open_for_system(self, path: Path) -> None:
+        if self._contexts:
+            self.open(self._contexts[-1], path)
+
+    def _ask(self, context: WindowContext) -> None:
+        from kafkalab.engine.recording.file import SUFFIX
+
+        filters = f"{tr('Recordings')} (*{SUFFIX});;{tr('All files')} (*)"
+        dialog = QFileDialog(context.window, tr("Open recording"), str(Path.home()), filters)
+        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
+        dialog.finished.connect(dialog.deleteLater)
+        dialog.fileSelected.connect(lambda text: self.open(context, Path(text)))
+        dialog.open()
+
+
+def _looks_like_recording(path: Path) -> bool:
+    """The suffix is enough, so that a wrong file of that name gets the reader's sentence."""
+    from kafkalab.engine.recording.file import SUFFIX, is_recording
+
+    return path.suffix == SUFFIX or is_recording(path)

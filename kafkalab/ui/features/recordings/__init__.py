@@ -1,0 +1,1 @@
+"""Saving the window's recording, and comparing two of its moments."""

@@ -1,0 +1,82 @@
+"""Two moments, and the table of what differs between them."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from typing import Final
+
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.comparison import Difference, differences, value_words
+from kafkalab.ui.model.history import Replay
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_clock
+from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.widgets.basic import Chooser, EmptyState
+from kafkalab.ui.widgets.form import FormDialog
+
+EVENTS_AROUND: Final = 150
+"""So many events before and after the moment on show are offered."""
+COLUMNS: Final[tuple[Column[Difference], ...]] = (
+    Column(translatable("Concerns"), lambda one: one.fact.thing, name=True),
+    Column(translatable("What differs"), lambda one: one.fact.name),
+    Column(translatable("First moment"), lambda one: value_words(one.before), mono=True),
+    Column(translatable("Second moment"), lambda one: value_words(one.after), mono=True),
+    Column(translatable("Difference"), lambda one: one.step_words, mono=True, tone=lambda _: Tone.MUTED),
+)
+
+
+class CompareDialog(FormDialog):
+    """Begins with the moment on show and the end of the recording; at the end, with its start."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context.window, tr("Compare moments"), width=640)
+        self._context = context
+        self._history = history = context.player.history
+        self.resize(900, 560)
+        self.first, self.second = Chooser(tr("First moment")), Chooser(tr("Second moment"))
+        shown_ms, moments = context.player.at_ms, self._moments()
+        for chooser, chosen_ms in (
+            (self.first, shown_ms if shown_ms < history.end_ms else history.start_ms),
+            (self.second, history.end_ms),
+        ):
+            for at_ms, words in moments:
+                chooser.addItem(visible(f"{format_clock(at_ms)}  {words}"), at_ms)
+            chooser.setCurrentIndex([at_ms for at_ms, _ in moments].index(chosen_ms))
+            chooser.setMaxVisibleItems(20)
+            chooser.currentIndexChanged.connect(self._compare)
+            self.form.addRow(chooser.accessibleName(), chooser)
+        self.empty = EmptyState("")
+        widths = (200, 170, 190, 190, 90)
+        self.panel = TablePanel(context, "comparison", tr("Differences"), COLUMNS, lambda one: one.fact, widths=widths, empty=self.empty)
+        self.panel.activated.connect(self._show_thing)
+        self.body.addWidget(self.panel, 1)
+        self._compare()
+
+    def _moments(self) -> list[tuple[float, str]]:
+        history, shown_ms = self._history, self._context.player.at_ms
+        rows = history.live.timeline
+        middle = bisect_left(rows, shown_ms, key=lambda row: row.at_ms)
+        named = {history.moment_of(row.at_ms): row.headline for row in rows[max(middle - EVENTS_AROUND, 0) : middle + EVENTS_AROUND]}
+        named[shown_ms] = tr("the moment on show")
+        named[history.start_ms] = tr("the start of the recording")
+        named[history.end_ms] = tr("now") if self._context.has_cluster else tr("the end of the recording")
+        return sorted(one for one in named.items() if history.start_ms <= one[0] <= history.end_ms)
+
+    def _compare(self) -> None:
+        moments, history = (self.first.currentData(), self.second.currentData()), self._history
+        if min(moments) < history.start_ms:
+            self.empty.set_sentence(tr("{time} is not in the recording.").format(time=format_clock(min(moments))))
+            self.panel.set_rows([])
+            return
+        before, after = (Replay(history, at_ms).model for at_ms in moments)
+        found = differences(before, after, with_internal=self._context.registry["view.internal"].isChecked())
+        self.empty.set_sentence(tr("Leaders, ISRs, assignments, offsets and settings are the same at both moments."))
+        self.panel.set_rows(found, trn("{n} difference", "{n} differences", len(found)))
+
+    def _show_thing(self, difference: Difference) -> None:
+        if self._context.cluster.exists(difference.fact.link):
+            self.accept()
+            self._context.show_link(difference.fact.link)

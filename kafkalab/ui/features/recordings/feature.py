@@ -1,0 +1,56 @@
+"""Adds the actions that save the recording and compare moments, and writes the window's commands into the recording."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.recorded import CommandGiven
+from kafkalab.ui.bridge.command_gateway import SubmittedCommand
+from kafkalab.ui.bridge.event_pump import wall_ms
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+
+
+def install(context: WindowContext) -> None:
+    """Add the feature to a window."""
+    history = context.player.history
+
+    def why_not() -> str:
+        return tr("Nothing is recorded yet.") if history.is_empty else ""
+
+    def save() -> None:
+        from kafkalab.ui.features.recordings.save_dialog import SaveDialog
+
+        SaveDialog(context).open()
+
+    def compare() -> None:
+        from kafkalab.ui.features.recordings.compare_dialog import CompareDialog
+
+        CompareDialog(context).open()
+
+    def note(command: SubmittedCommand) -> None:
+        if command.asked is not None and not context.is_past:
+            history.note(CommandGiven(at_ms=wall_ms(), node_id=-1, name=command.name, text=command.text))
+
+    context.gateway.started.connect(note)
+    context.registry.add(
+        Action(
+            "recordings.save",
+            tr("Save recording…"),
+            save,
+            menu="File",
+            order=21,
+            shortcut="Ctrl+S",
+            tip=tr("Writes the recorded time to a file that opens without a cluster"),
+            why_not=why_not,
+        ),
+        Action(
+            "recordings.compare",
+            tr("Compare moments…"),
+            compare,
+            menu="View",
+            order=26,
+            submenu=tr("Time", "moving through it"),
+            tip=tr("Lists the leaders, ISRs, assignments, offsets and settings that differ"),
+            why_not=why_not,
+        ),
+    )

@@ -1,0 +1,74 @@
+"""Asks whether the records' contents go into the file and where it goes, and writes it in the background."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from PySide6.QtWidgets import QCheckBox
+
+from kafkalab.engine.recording.about import RecordedNode
+from kafkalab.engine.recording.file import SUFFIX, save_recording
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.bridge.request_feed import all_requests
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.attachment import ATTACHED_SOURCE
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.formats import format_clock_second, format_date, format_span
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.form import FormDialog
+from kafkalab.ui.widgets.saving import ask_path
+
+
+class SaveDialog(FormDialog):
+    """The file has all that is recorded when its name is chosen."""
+
+    def __init__(self, context: WindowContext) -> None:
+        note = tr("Names, addresses and changed settings are always in the file. Passwords never are.")
+        super().__init__(context.window, tr("Save recording"), tr("Save…"), note)
+        self._context = context
+        history = context.player.history
+        assert history.recording is not None, "the action is off until there is a recording"
+        text = tr("The recording has {span}, from {start} to {end}.").format(
+            span=format_span(history.end_ms - history.start_ms),
+            start=format_clock_second(history.start_ms),
+            end=format_clock_second(history.end_ms),
+        )
+        self.form.addRow(label(text, wrap=True))
+        self.contents = QCheckBox(tr("Include the keys, values and headers of captured records"))
+        self.contents.setChecked(history.recording.about.has_contents)
+        self.contents.setEnabled(history.recording.about.has_contents)
+        self.form.addRow(self.contents)
+
+    def carry_out(self, asked: object) -> None:
+        context, contents = self._context, self.contents.isChecked()
+        stamp = format_date(context.player.history.end_ms)[:16].replace(" ", "-").replace(":", "")
+        self.accept()
+        filters = tr("Recordings") + f" (*{SUFFIX})"
+        ask_path(context.window, f"recording-{stamp}{SUFFIX}", filters, lambda path: save(context, path, contents=contents))
+
+
+def save(context: WindowContext, path: Path, *, contents: bool) -> None:
+    """Write the recording as it is now."""
+    history, gateway = context.player.history, context.gateway
+    assert history.recording is not None
+    recording, attachment = history.recording.copy(), history.live.attachment
+    if context.has_cluster:
+        # The nodes that were expected before the first telemetry are in the first checkpoint only.
+        nodes = history.checkpoints[0].restore().nodes.values()
+        recording.about = replace(
+            recording.about,
+            source="window" if attachment is None else ATTACHED_SOURCE,
+            bootstrap_servers=context.bootstrap if attachment is None else attachment.address,
+            nodes=tuple(RecordedNode(node_id=one.node_id, is_broker=one.is_broker, is_controller=one.is_controller) for one in nodes),
+        )
+
+    def work(_: Job) -> None:
+        save_recording(path, recording, all_requests(gateway) if attachment is None else None, contents=contents)
+
+    context.jobs.start(
+        work,
+        text=tr("Saving {path}").format(path=path),
+        on_result=lambda _: context.tell(tr("Saved to {path}").format(path=path)),
+        on_error=lambda error: context.tell(tr_message(str(error)), error=True),
+    )

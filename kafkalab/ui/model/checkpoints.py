@@ -1,0 +1,93 @@
+"""Copies of the whole model, from which any later moment can be rebuilt.
+
+A checkpoint is pickled, because that is the fastest deep copy and its size is exact. It never leaves this process's memory.
+"""
+
+from __future__ import annotations
+
+import io
+import pickle
+from bisect import bisect_left
+from collections import deque
+from collections.abc import Sequence
+from operator import attrgetter
+from typing import Any, Final, NamedTuple
+
+import cramjam
+
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.timeline.rows import LATE_MAX_MS, TimelineRows
+
+REFERENCE_BYTES: Final = 8
+
+
+class _Rows(NamedTuple):
+    """A long list whose settled items never change again, and so are shared instead of copied."""
+
+    settled: list[object]
+    recent: Sequence[object]
+
+
+def _shared(number: int) -> object:
+    """Stands in the pickle for an object that the checkpoint shares with the live model."""
+    raise NotImplementedError
+
+
+class _Pickler(pickle.Pickler):
+    def __init__(self, file: io.BytesIO) -> None:
+        super().__init__(file, pickle.HIGHEST_PROTOCOL)
+        self.shared: list[object] = []
+        self.references = 0
+
+    def reducer_override(self, obj: Any) -> Any:
+        kind = type(obj)
+        if kind is TimelineRows:
+            # No late event moves or joins the older rows.
+            rows = obj.rows
+            settled = bisect_left(rows, rows[-1].at_ms - LATE_MAX_MS, key=attrgetter("at_ms")) if rows else 0
+            return object.__new__, (kind,), {**vars(obj), "rows": _Rows(rows[:settled], rows[settled:])}
+        if kind is _Rows:
+            return (*self._share(obj.settled, len(obj.settled)), None, iter(obj.recent))
+        if kind is deque and obj and isinstance(obj[0], Event):
+            return deque, (_Rows(list(obj), ()), obj.maxlen)
+        return self._share(obj, 1) if isinstance(obj, Event) else NotImplemented
+
+    def _share(self, obj: object, references: int) -> tuple[object, tuple[int]]:
+        self.shared.append(obj)
+        self.references += references
+        return _shared, (len(self.shared) - 1,)
+
+
+class _Unpickler(pickle.Unpickler):
+    def __init__(self, file: io.BytesIO, shared: Sequence[object]) -> None:
+        super().__init__(file)
+        self._shared = shared
+
+    def find_class(self, module: str, name: str) -> Any:
+        found = super().find_class(module, name)
+        return self._take if found is _shared else found
+
+    def _take(self, number: int) -> object:
+        shared = self._shared[number]
+        return list(shared) if isinstance(shared, list) else shared
+
+
+class Checkpoint:
+    """The model as it was after the frame at ``at_ms``."""
+
+    __slots__ = ("_packed", "_shared", "at_ms", "size_bytes")
+
+    def __init__(self, model: ClusterModel, at_ms: float) -> None:
+        file = io.BytesIO()
+        pickler = _Pickler(file)
+        pickler.dump(model)
+        self.at_ms = at_ms
+        self._packed = bytes(cramjam.zstd.compress(file.getbuffer(), level=1))
+        self._shared = pickler.shared
+        self.size_bytes = len(self._packed) + REFERENCE_BYTES * pickler.references
+
+    def restore(self) -> ClusterModel:
+        """A new model in that state."""
+        model: ClusterModel = _Unpickler(io.BytesIO(cramjam.zstd.decompress(self._packed)), self._shared).load()
+        return model

@@ -1,0 +1,142 @@
+"""A window that is fed by hand, and the judge of rewinding: each page at a moment of the past is what it was live."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from inspect import isfunction
+from pathlib import Path
+from random import Random
+from zlib import crc32
+
+from pyqtgraph import PlotWidget
+from PySide6.QtCore import QAbstractItemModel, QCoreApplication, QEvent, QModelIndex, QSettings
+from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QHeaderView, QLabel, QWidget
+
+from kafkalab.ui.bridge.command_gateway import CommandGateway, Host
+from kafkalab.ui.itemmodels.roles import RemarkRole
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.requests_focus import REQUESTS
+from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.widgets.painted_view import PaintedView
+from tests.support.window.telemetry_samples import SampleCluster
+
+LAYOUT_ROUNDS = 8
+Place = tuple[str, str, Link | None]
+"""A page, its tab, and what is selected."""
+
+
+@contextmanager
+def hand_fed_window(host: Host, folder: Path) -> Iterator[MainWindow]:
+    """A window of 1366 x 768 without a pump: its time passes only with :func:`feed`."""
+    model, settings = ClusterModel(), QSettings(str(folder / "window.ini"), QSettings.Format.IniFormat)
+    for offer in ("connect", "kill"):
+        settings.setValue(f"offers/{offer}", False)
+    gateway = CommandGateway(host, node_name=model.node_name)
+    window = MainWindow(model, gateway, settings)
+    window.resize(1366, 768)
+    window.show()
+    try:
+        yield window
+    finally:
+        window.finish_closing()
+        gateway.close()
+        window.deleteLater()
+        QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete.value)
+
+
+def feed(window: MainWindow, cluster: SampleCluster, span_ms: float, step_ms: float = 125) -> float:
+    """Let the sample cluster's time pass. Returns the time of the last frame."""
+    for _ in range(round(span_ms / step_ms)):
+        cluster.advance(step_ms)
+        window.apply(window.history.apply(*cluster.drain(), cluster.now_ms))
+    return window.history.end_ms
+
+
+def _cells(model: QAbstractItemModel, parent: QModelIndex) -> Iterator[str]:
+    for row in range(model.rowCount(parent)):
+        first = model.index(row, 0, parent)
+        cells = [model.index(row, column, parent).data() for column in range(model.columnCount(parent))]
+        yield " | ".join(map(str, [*cells, first.data(RemarkRole)]))
+        yield from _cells(model, first)
+
+
+def _texts(root: QWidget) -> list[str]:
+    """Labels, buttons, rows in their order, the points of curves, and the pixels of what our own code paints."""
+    texts = []
+    for one in filter(QWidget.isVisible, root.findChildren(QWidget)):
+        if isinstance(one, QLabel | QAbstractButton):
+            texts.append(getattr(one, "whole_text", one.text)())
+        elif isinstance(one, QAbstractItemView):
+            texts.append("" if isinstance(one, QHeaderView) else "\n".join(_cells(one.model(), QModelIndex())))
+        elif isinstance(one, PlotWidget):
+            texts += [str([list(axis) for axis in curve.getOriginalDataset() if axis is not None]) for curve in one.listDataItems()]
+        elif isfunction(type(one).paintEvent) and not one.findChildren(QWidget):
+            if isinstance(one, PaintedView):
+                one.invalidate()
+            image = one.grab().toImage()
+            texts.append(f"{type(one).__name__} of {one.size().toTuple()}: {crc32(image.constBits())}")
+    return sorted(texts)
+
+
+@dataclass
+class RewindJudge:
+    """Notes what the window shows live, and later compares it with what it shows at the same moments of the past."""
+
+    window: MainWindow
+    seen: dict[float, dict[Place, list[str]]] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        # So that pages have the same size in the past.
+        self.window.past_bar.setFixedHeight(0)
+        self.window.context.appearance.set_reduced_motion(True)
+
+    def _places(self) -> list[Place]:
+        """Every tab with a past. Requests come from the cluster in the background, and have a test of their own."""
+        cluster, stage = self.window.cluster, self.window.stage
+        topic = next((one for one in cluster.sorted_topics if not one.internal and one.partitions), None)
+        things = {
+            LinkKind.NODE: cluster.brokers[0].link,
+            LinkKind.TOPIC: topic and topic.link,
+            LinkKind.GROUP: next((one.link for one in cluster.groups.values()), None),
+            LinkKind.CLIENT: next((one.link for one in cluster.clients.values() if one.kind != "group"), None),
+        }
+        places: list[Place] = [(CLUSTER, "main", one.link) for one in (topic.sorted_partitions[:1] if topic else ())]
+        for key, page in stage.pages.items():
+            if page.kind is LinkKind.PLACE or things.get(page.kind):
+                tabs = [tab for tab in stage.tabs[key].values() if not tab.asks_cluster and key != REQUESTS and tab.key != "requests"]
+                places += [(key, tab.key, things.get(page.kind)) for tab in tabs]
+        return places
+
+    def _look(self, place: Place) -> list[str]:
+        window, (page, tab, link) = self.window, place
+        window.show_link(link or Link.place(page))
+        window.stage.show_page(page, tab)
+        window.refresh()
+        # A layout asks that of its parent to follow, and a scroll bar that comes or goes begins another round.
+        for _ in range(LAYOUT_ROUNDS):
+            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
+        window.stage.banner.dismiss()
+        parts = (window.stage, window.sidebar, window.top_bar, window.inspector)
+        return [*(text for part in parts for text in _texts(part)), window.strip.newest.whole_text()]
+
+    def watch(self) -> None:
+        """Note all pages as they are now. Nothing may be fed meanwhile."""
+        assert not self.window.context.is_past
+        self.seen[self.window.history.end_ms] = {place: self._look(place) for place in self._places()}
+
+    def compare(self, rng: Random) -> int:
+        """Jump to the moments in random order. Returns how many pages were compared."""
+        problems = []
+        for at_ms in rng.sample(list(self.seen), len(self.seen)):
+            self.window.context.player.show(at_ms)
+            for place, live in self.seen[at_ms].items():
+                if (past := self._look(place)) != live:
+                    lines = [{line for text in texts for line in text.split("\n")} for texts in (live, past)]
+                    problems.append(f"{at_ms} {place}: only live {lines[0] - lines[1]}, only in the past {lines[1] - lines[0]}")
+        self.window.context.player.go_live()
+        assert not problems, "\n".join(problems)
+        return sum(map(len, self.seen.values()))

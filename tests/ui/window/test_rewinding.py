@@ -1,0 +1,194 @@
+"""The controls of time, the guard of commands, and recordings in files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QSettings, Qt
+from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
+
+from kafkalab.app.recording_window import RecordingWindow
+from kafkalab.app.recordings import Recordings
+from kafkalab.engine.recording.file import open_recording
+from kafkalab.engine.recording.recording import Recording
+from kafkalab.engine.telemetry import levels as lv
+from kafkalab.engine.telemetry.recorded import FailureNoted
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.features.recordings.compare_dialog import CompareDialog
+from kafkalab.ui.features.recordings.save_dialog import save
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.states import NodeState
+from kafkalab.ui.shell.drops import take_drop
+from kafkalab.ui.shell.past import LENGTH
+from kafkalab.ui.shell.preferences import PreferencesDialog
+from kafkalab.ui.shell.stage import CLUSTER, TOPIC, TOPICS
+from tests.support.window.accessibility import obstacles
+from tests.support.window.rewinding import feed, hand_fed_window
+from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
+from tests.ui.window.fakes import NotingHost
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+WAIT_MS = 60_000
+
+
+class Scene:
+    """Broker 2 was killed and has come back; then the topic ``late`` was created."""
+
+    def __init__(self, window: MainWindow, host: NotingHost) -> None:
+        self.window, self.host, self.player = window, host, window.context.player
+        self.cluster = cluster = SampleCluster(topics=[TopicSpec("orders", 2)], session_timeout_ms=1_000)
+        self.killed_ms = feed(window, cluster, 10_000, 500) + 50
+        cluster.advance(50)
+        cluster.kill(2)
+        feed(window, cluster, 10_000, 500)
+        cluster.restart(2)
+        cluster.create_topic(TopicSpec("late", 1))
+        feed(window, cluster, 2_000, 500)
+
+    @property
+    def state(self) -> NodeState:
+        return self.window.cluster.nodes[2].state
+
+
+@pytest.fixture(scope="module")
+def shared(qapp: QApplication, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
+    with hand_fed_window(host := NotingHost(), tmp_path_factory.mktemp("rewinding")) as window:
+        yield Scene(window, host)
+
+
+@pytest.fixture
+def scene(shared: Scene) -> Scene:
+    shared.player.go_live()
+    shared.player.set_speed(1)
+    shared.window.stage.banner.dismiss()
+    shared.window.stage.show_page(CLUSTER, "main")
+    return shared
+
+
+@pytest.fixture
+def recordings(qtbot: QtBot, qapp: QApplication, tmp_path: Path) -> Iterator[Recordings]:
+    made = Recordings(qapp, QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat))
+    yield made
+    made.close()
+    qtbot.waitUntil(lambda: not made.windows, timeout=WAIT_MS)
+
+
+def test_a_click_on_a_mark_shows_its_event_while_the_cluster_runs_on(qtbot: QtBot, scene: Scene) -> None:
+    window, scrubber = scene.window, scene.window.strip.scrubber
+    qtbot.mouseClick(scrubber, Qt.MouseButton.LeftButton, pos=QPoint(round(scrubber.x_of(scene.killed_ms)) - 2, 9))
+    assert scene.player.at_ms == scene.killed_ms and scene.state is NodeState.KILLED
+    assert window.past_bar.isVisible() and "killed" in window.strip.newest.whole_text() and not obstacles(window)
+    rows = window.timeline.model.rowCount()
+    scene.cluster.create_topic(TopicSpec("meanwhile", 1))
+    feed(window, scene.cluster, 250)
+    assert "meanwhile" not in window.cluster.topics and window.timeline.model.rowCount() > rows
+    window.strip.live.click()
+    assert "meanwhile" in window.cluster.topics and scene.state is NodeState.IN_SERVICE and not window.past_bar.isVisible()
+
+
+def test_keys_step_and_play_and_the_end_is_live(qtbot: QtBot, scene: Scene) -> None:
+    registry, player = scene.window.registry, scene.player
+    qtbot.keyClick(scene.window.strip.scrubber, Qt.Key.Key_Home)
+    while player.at_ms < scene.killed_ms:
+        assert scene.state is not NodeState.KILLED
+        registry["time.next"].trigger()
+    assert player.at_ms == scene.killed_ms
+    registry["time.slower"].trigger()
+    registry["time.play"].trigger()
+    assert player.pace == 0.5
+    qtbot.waitUntil(lambda: scene.window.cluster.now_ms > scene.killed_ms, timeout=WAIT_MS)
+    registry["time.play"].trigger()
+    assert player.pace == 0 and player.is_past
+    player.advance(60_000)
+    assert not player.is_past and not registry["time.next"].isEnabled()
+
+
+def test_commands_are_off_in_the_past_and_say_why(qtbot: QtBot, scene: Scene) -> None:
+    window = scene.window
+    window.context.show_moment(scene.killed_ms)
+    assert not [one.id for one in window.registry if one.commands and window.registry[one.id].isEnabled()]
+    assert "shows the past" in window.registry["topic.create"].toolTip()
+    window.gateway.do(call("kill", 1))
+    qtbot.waitUntil(lambda: "shows the past" in window.stage.banner.text(), timeout=WAIT_MS)
+    assert not scene.host.asked
+    window.stage.show_page(CLUSTER, "acls")
+    assert "shows the present" in window.past_bar.sentence.whole_text()
+    window.context.show_moment(scene.killed_ms - 60_000)
+    assert "not in the recording" in window.stage.banner.text() and scene.player.at_ms == scene.killed_ms
+
+
+def test_a_page_comes_back_when_its_thing_exists_again(scene: Scene) -> None:
+    scene.window.show_link(Link.topic("late"))
+    scene.player.show(scene.killed_ms)
+    assert scene.window.stage.current == TOPICS
+    scene.player.go_live()
+    assert (scene.window.stage.current, scene.window.context.topic) == (TOPIC, "late")
+
+
+def test_a_click_in_the_timeline_shows_the_event_and_it_is_compared_with_now(scene: Scene) -> None:
+    model = scene.window.timeline.model
+    place = next(place for place, row in enumerate(scene.window.cluster.timeline) if row.kind == "NodeKilled")
+    scene.window.timeline.table.clicked.emit(model.index(place, 0))
+    assert scene.player.at_ms == model.shown_until_ms == scene.killed_ms
+    dialog = CompareDialog(scene.window.context)
+    assert ("broker 2", "killed", "in service") in [(one.fact.thing, one.before, one.after) for one in dialog.panel.source.rows]
+    dialog.first.setCurrentIndex(dialog.second.currentIndex())
+    assert not dialog.panel.source.rows
+    dialog.reject()
+
+
+def test_a_bound_is_kept_when_the_preferences_close(scene: Scene) -> None:
+    dialog = PreferencesDialog(scene.window.context)
+    dialog.bounds[LENGTH].setValue(45)
+    dialog.open()
+    dialog.reject()
+    assert LENGTH.read(scene.window.settings) == 45
+
+
+def _read(qtbot: QtBot, opened: RecordingWindow) -> MainWindow:
+    qtbot.waitUntil(lambda: not opened.feed.is_reading, timeout=WAIT_MS)
+    return opened.window
+
+
+def test_a_saved_recording_opens_by_a_drop_and_a_foreign_file_is_refused(
+    qtbot: QtBot, scene: Scene, recordings: Recordings, tmp_path: Path
+) -> None:
+    context, path, foreign = scene.window.context, tmp_path / "kill.kafkalab", tmp_path / "foreign.kafkalab"
+    recordings.offer(context)
+    foreign.write_text("<html>")
+    take_drop(context, [foreign], QPoint())
+    qtbot.waitUntil(lambda: "is not a recording" in scene.window.stage.banner.text(), timeout=WAIT_MS)
+    save(context, path, contents=False)
+    qtbot.waitUntil(lambda: "Saved" in scene.window.stage.banner.text(), timeout=WAIT_MS)
+    assert not open_recording(path).about.has_contents
+    take_drop(context, [path], QPoint())
+    qtbot.waitUntil(lambda: bool(recordings.windows), timeout=WAIT_MS)
+    window = _read(qtbot, recordings.windows[0])
+    assert list(window.cluster.timeline) == list(scene.window.cluster.timeline)
+    assert window.context.player.at_ms == scene.player.at_ms and "without keys" in window.past_bar.sentence.whole_text()
+    assert not window.gateway.bootstrap_servers() and "no cluster" in window.registry["topic.create"].toolTip()
+    window.stage.show_page(TOPIC, "records")
+    assert window.stage.tab.built is None and "A recording does not have this" in window.stage.tab.why_not()
+
+
+def test_a_failed_test_opens_at_its_failure_and_nonsense_ends_the_reading(qtbot: QtBot, recordings: Recordings) -> None:
+    cluster, recording = SampleCluster(topics=[TopicSpec("orders", 1)]), Recording()
+    cluster.advance(1_000)
+    recording.add(*cluster.drain(), cluster.now_ms)
+    failure = FailureNoted(at_ms=cluster.now_ms + 100, node_id=-1, title="test_pay", detail="assert 1 == 2")
+    recording.about = replace(recording.about, failure_ms=failure.at_ms)
+    recording.add([failure], {}, 0, cluster.now_ms + 200)
+    # A group reads a partition whose high watermark no log can have.
+    nonsense = lv.ReplicaLevel(True, 0, 0, 2**63, 2**63, 0, 1)
+    recording.add([], {lv.ReplicaKey(node_id, "orders", 0): nonsense for node_id in (1, 2, 3)}, 0, cluster.now_ms + 1_000)
+    window = _read(qtbot, recordings.show(Path("failed.kafkalab"), recording))
+    assert window.context.player.at_ms == failure.at_ms and "failed: test_pay" in window.strip.newest.whole_text()
+    assert "damaged" in window.stage.banner.text()
+    window.context.player.go_live()
+    assert window.context.player.at_ms == cluster.now_ms + 200
