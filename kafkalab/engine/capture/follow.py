@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final
 
+from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.engine.capture.partitions import PartitionFacts, partitions_of
 from kafkalab.engine.capture.row import Row
-from kafkalab.engine.capture.tree import FieldNode
 from kafkalab.engine.protocol.apis import ApiKey
 
 REBALANCE_PAUSE_MS: Final = 30_000

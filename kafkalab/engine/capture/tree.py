@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-import json
 import uuid
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
 from enum import IntEnum
 from itertools import islice
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from kafkalab.engine.broker.config_resources import ConfigResourceType
+from kafkalab.engine.capture.batch_fields import header_fields, record_layout
+from kafkalab.engine.capture.field_nodes import TEXT_SHOWN_MAX, FieldNode, local_time, shown_value
 from kafkalab.engine.capture.fields import HIDDEN, NAME_FIELDS
 from kafkalab.engine.capture.frames import SIZE_BYTES
 from kafkalab.engine.capture.partitions import KeptBatch, batches_in
@@ -21,20 +21,17 @@ from kafkalab.engine.capture.wording import LISTED_OFFSETS
 from kafkalab.engine.common.acls import AclOperation, PatternType, Permission, ResourceType
 from kafkalab.engine.common.config.definition import ConfigSource, ConfigType
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions, subscribed_topics
 from kafkalab.engine.faults.subjects import PARTITION_FIELDS
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
-from kafkalab.engine.record.batch import HEADER_BYTES, VARLONG_BYTES_MAX, BatchHeader, Record, read_varint, records_of
+from kafkalab.engine.record.batch import HEADER_BYTES, Record, records_of
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import decode_key
 from kafkalab.engine.telemetry.wording.voice import Voice
 
 RECORDS_SHOWN_MAX: Final = 1_000
-TEXT_SHOWN_MAX: Final = 200
 _NO_OPERATIONS: Final = -(2**31)
-_HEADER_SIZES: Final = (8, 4, 4, 1, 4, 2, 4, 8, 8, 8, 2, 4, 4)
 _MEANINGS: Final[Mapping[str, Mapping[int, str]]] = {
     "acks": {-1: translatable("all in-sync replicas"), 0: translatable("no answer"), 1: translatable("the leader only")},
     "producer_id": {-1: translatable("not idempotent")},
@@ -63,21 +60,6 @@ _ENUMS: Final[Mapping[str, type[IntEnum]]] = {
 _TITLE_FIELDS: Final = (*NAME_FIELDS, "topic_id", "index", "partition", "partition_index", "group_id", "member_id", "node_id", "api_key")
 
 
-class FieldNode(NamedTuple):
-    """A field, an element of an array, a batch or a record."""
-
-    name: str
-    text: str  # the value as it is shown
-    note: str  # what the value means
-    start: int  # the range in the whole frame; inside a compressed batch, that of all its records
-    end: int
-    children: Sequence[FieldNode] = ()
-    value: Any = None
-    record: Record | None = None  # for a record, and for its key, value and headers
-    topic: str = ""  # of the record
-    partition: int = -1  # only in the node of the whole record
-
-
 def request_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's request, beginning with its header."""
     message = row.message(is_response=False)
@@ -88,37 +70,6 @@ def response_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's response; empty if it has none."""
     message = row.message(is_response=True)
     return [] if message is None else _TreeBuilder(row, message, say, is_response=True).nodes()
-
-
-def path_at(nodes: Sequence[FieldNode], position: int) -> list[FieldNode]:
-    """The nodes that contain a byte, from the outermost to the innermost."""
-    node = next((node for node in nodes if node.start <= position < node.end), None)
-    return [] if node is None else [node, *path_at(node.children, position)]
-
-
-def _shown(value: Any) -> str:
-    if isinstance(value, bytes):
-        try:
-            text = value.decode()
-        except UnicodeDecodeError:
-            text = "\0"
-        text = one_line(text) if "".join(text.split()).isprintable() else value[:TEXT_SHOWN_MAX].hex(" ")
-    elif isinstance(value, uuid.UUID):
-        text = uuid_to_text(value)
-    else:
-        text = one_line(json.dumps(value, ensure_ascii=False))
-    return text if len(text) <= TEXT_SHOWN_MAX else text[:TEXT_SHOWN_MAX] + "…"
-
-
-def _time(value_ms: int) -> str:
-    try:
-        return (
-            datetime.fromtimestamp(value_ms / 1000, UTC).astimezone().replace(tzinfo=None).isoformat(" ", "milliseconds")
-            if value_ms > 0
-            else ""
-        )
-    except (OverflowError, OSError, ValueError):
-        return ""
 
 
 class _TreeBuilder:
@@ -177,10 +128,10 @@ class _TreeBuilder:
         leaf = self._leaf(name, value, start, end)
         if span.field.kafka_type == "error_code":
             return leaf._replace(note=Errors.name_of(value))
-        return leaf._replace(note=_time(value)) if span.field.kafka_type == "datetime_i64" and value else leaf
+        return leaf._replace(note=local_time(value)) if span.field.kafka_type == "datetime_i64" and value else leaf
 
     def _leaf(self, name: str, value: Any, start: int, end: int) -> FieldNode:
-        return FieldNode(name, _shown(value), self._note(name, value), start, end, value=value)
+        return FieldNode(name, shown_value(value), self._note(name, value), start, end, value=value)
 
     def _note(self, name: str, value: Any) -> str:
         api_key = self._row.api_key
@@ -197,7 +148,7 @@ class _TreeBuilder:
         if value in meanings:
             return self._say.tr(meanings[value])
         if name.endswith("timestamp"):
-            return _time(value)
+            return local_time(value)
         if name.endswith("authorized_operations"):
             operations = [one.word for one in AclOperation if value >> one & 1]
             return self._say.tr("not asked for") if value == _NO_OPERATIONS else ", ".join(operations)
@@ -224,15 +175,10 @@ class _TreeBuilder:
         say, header = self._say, batch.header
         end = start + header.size_bytes
         gap = self._message.frame.gap_in(start, end)
-        children, at = [], start
-        for name, value, size in zip(BatchHeader._fields, header, _HEADER_SIZES, strict=True):
-            children.append(self._leaf(name, value, at, at + size))
-            at += size
-        notes = {"attributes": _attributes(header), "crc": "" if gap is not None or batch.is_whole else say.tr("does not match")}
-        children = [child._replace(note=notes.get(child.name, child.note)) for child in children]
+        children = header_fields(header, start, say, crc_note="" if gap is not None or batch.is_whole else say.tr("does not match"))
         records = list(self._records(batch, start, end if gap is None else gap[0]))
         if len(records) < header.record_count:
-            rest_at = records[-1].end if records and not header.codec else at
+            rest_at = records[-1].end if records and not header.codec else start + HEADER_BYTES
             why = say.tr("not kept") if gap is not None else say.tr("not readable") if self._records_left else say.tr("not shown")
             records.append(FieldNode("…", say.trn("{n} record", "{n} records", header.record_count - len(records)), why, rest_at, end))
         text = f"{say.trn('{n} record', '{n} records', header.record_count)}, {say.size(header.size_bytes)}"
@@ -254,12 +200,12 @@ class _TreeBuilder:
 
     def _record(self, index: int, record: Record, ranges: Sequence[tuple[int, int]], *, is_control: bool) -> FieldNode:
         whole, key, value, headers = ranges
-        named = [FieldNode(one_line(name), _shown(content), "", *headers, value=content) for name, content in record.headers]
+        named = [FieldNode(one_line(name), shown_value(content), "", *headers, value=content) for name, content in record.headers]
         children = [
             FieldNode("offset", str(record.offset), "", whole[0], key[0], value=record.offset),
-            FieldNode("timestamp", str(record.timestamp), _time(record.timestamp), whole[0], key[0], value=record.timestamp),
-            FieldNode("key", _shown(record.key), "", *key, (), record.key, record, self._topic),
-            FieldNode("value", _shown(record.value), "", *value, (), record.value, record, self._topic),
+            FieldNode("timestamp", str(record.timestamp), local_time(record.timestamp), whole[0], key[0], value=record.timestamp),
+            FieldNode("key", shown_value(record.key), "", *key, (), record.key, record, self._topic),
+            FieldNode("value", shown_value(record.value), "", *value, (), record.value, record, self._topic),
             FieldNode("headers", _shown_list([one.name for one in named]), "", *headers, named, record.headers, record, self._topic),
         ]
         marker = decode_key(record.key) if is_control else None
@@ -273,20 +219,12 @@ def _shown_list(texts: Sequence[str]) -> str:
     return text if len(text) <= TEXT_SHOWN_MAX else text[:TEXT_SHOWN_MAX] + "…"
 
 
-def _attributes(header: BatchHeader) -> str:
-    codec = next((one.name.lower() for one in Codec if one == header.codec and one), "")
-    flags = [codec, "LogAppendTime" if header.is_log_append_time else "CreateTime"]
-    return ", ".join(filter(None, [*flags, "transactional" * header.is_transactional, "control" * header.is_control]))
-
-
 def _ranges_of_record(data: bytes, start: int) -> list[tuple[int, int]]:
-    """Of a record that was decoded without an error: the whole, its key, its value and its headers."""
-    length, at = read_varint(data, start)
-    end = at + length
-    at = read_varint(data, read_varint(data, at + 1, VARLONG_BYTES_MAX)[1])[1]
-    ranges = [(start, end)]
-    for _ in ("key", "value"):
-        size, content = read_varint(data, at)
-        ranges.append((at, content + max(0, size)))
-        at = ranges[-1][1]
-    return [*ranges, (at, end)]
+    """The whole record, its key, its value and its headers."""
+    layout = record_layout(data, start)
+    end = layout.length.content_end
+    return [
+        (start, end),
+        *((one.start, one.content_end) for one in (layout.key_length, layout.value_length)),
+        (layout.header_count.start, end),
+    ]

@@ -27,6 +27,7 @@ class HexView(QAbstractScrollArea):
     def __init__(self) -> None:
         super().__init__()
         self._data = b""
+        self._origin = 0
         self._gaps: Sequence[range] = ()
         self.lit = range(0)
         self._digits = self._line_bytes = 4
@@ -34,10 +35,13 @@ class HexView(QAbstractScrollArea):
         self.setFrameShape(QFrame.Shape.NoFrame)
         self.setAccessibleName(tr("Bytes"))
 
-    def set_data(self, data: bytes, gaps: Sequence[range] = ()) -> None:
-        """Show bytes. Those in ``gaps`` are unknown, and drawn as dashes."""
-        self._gaps, self.lit = gaps, range(0)
-        self._data, self._digits = data, max(4, len(f"{len(data):x}"))
+    def set_data(self, data: bytes, gaps: Sequence[range] = (), *, origin: int = 0) -> None:
+        """Show bytes. Those in ``gaps`` are unknown, and drawn as dashes.
+
+        :param origin: the position of the first byte in its file. Only the margin counts from it.
+        """
+        self._gaps, self._origin, self.lit = gaps, origin, range(0)
+        self._data, self._digits = data, max(4, len(f"{origin + len(data):x}"))
         self.setAccessibleDescription(data[:256].hex(" "))
         self.verticalScrollBar().setValue(0)
         self._lay_out()
@@ -54,7 +58,7 @@ class HexView(QAbstractScrollArea):
         """Position, hex and characters of the visible lines."""
         bar, size = self.verticalScrollBar(), self._line_bytes
         starts = range(bar.value() * size, len(self._data), size)[: bar.pageStep() + 1]
-        return [(f"{at:0{self._digits}x}", *self._texts(at, self._data[at : at + size])) for at in starts]
+        return [(f"{self._origin + at:0{self._digits}x}", *self._texts(at, self._data[at : at + size])) for at in starts]
 
     def _texts(self, start: int, piece: bytes) -> tuple[str, str]:
         figures, characters = piece.hex(" ").split(), list(piece.translate(_PRINTABLE).decode("latin-1"))

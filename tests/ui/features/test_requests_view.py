@@ -19,7 +19,6 @@ from kafkalab.records.formats import FormatChoice, FormatKind
 from kafkalab.ui.bridge.request_feed import RequestFeed
 from kafkalab.ui.features.requests.filter_bar import EXAMPLES
 from kafkalab.ui.features.requests.lanes import LINE_HEIGHT, lines_of_page
-from kafkalab.ui.features.requests.message_tree import MessageTree
 from kafkalab.ui.features.requests.model import ANSWERED, API, ASKED, CLIENT
 from kafkalab.ui.features.requests.size_dialog import SizeDialog
 from kafkalab.ui.features.requests.view import RequestsView
@@ -28,6 +27,7 @@ from kafkalab.ui.shell import stage
 from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.shell.requests_focus import REQUEST, REQUESTS, Picked, requests_of, show_requests, term
 from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.message_tree import MessageTree
 from tests.support.clients.wire import METADATA, Request, Wire, fetch, produce
 from tests.support.waiting import wait_for
 from tests.support.window.clicks import click_in_sidebar, click_tab

@@ -6,15 +6,14 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QSplitter, QWidget
+from PySide6.QtWidgets import QWidget
 
+from kafkalab.engine.capture.field_nodes import FieldNode, path_at
 from kafkalab.engine.capture.row import Row
-from kafkalab.engine.capture.tree import FieldNode, path_at
 from kafkalab.engine.capture.wording import duration, fate, time_spent
 from kafkalab.records.decoding import Decoder
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.requests.fields import ShownMessage, messages_of
-from kafkalab.ui.features.requests.message_tree import MessageTree
 from kafkalab.ui.features.requests.wording import RowWording
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.states import Tone
@@ -23,31 +22,13 @@ from kafkalab.ui.shell.formats import formats_of
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, label, set_role
-from kafkalab.ui.widgets.boxes import hbox, vbox
+from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.cards import card, card_head, splitter
 from kafkalab.ui.widgets.hex_view import HexView
+from kafkalab.ui.widgets.message_tree import MessageTree
 
 REQUEST, RESPONSE = range(2)
-GAP: Final = 10
 TOPICS_DECODED_MAX: Final = 100
-
-
-def card(*parts: QWidget) -> QFrame:
-    """A framed panel."""
-    frame = QFrame()
-    frame.setProperty("role", "card")
-    vbox(*parts, on=frame, margins=3, spacing=0)
-    return frame
-
-
-def splitter(orientation: Qt.Orientation, *parts: tuple[QWidget, int]) -> QSplitter:
-    """Cards with their shares of the room; the gaps between them can be dragged."""
-    made = QSplitter(orientation, childrenCollapsible=False, handleWidth=GAP)
-    made.setStyleSheet("QSplitter::handle { background: transparent; }")
-    for widget, share in parts:
-        made.addWidget(widget)
-        made.setStretchFactor(made.count() - 1, share)
-    made.setSizes([share * 1_000 for _, share in parts])
-    return made
 
 
 class RequestDetail(QWidget):
@@ -76,7 +57,7 @@ class RequestDetail(QWidget):
             line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.bytes.setViewportMargins(8, 0, 0, 0)
         heads = [
-            self._head(title, remark) for title, remark in zip((tr("Request"), tr("Response"), tr("Bytes")), self._remarks, strict=True)
+            card_head(title, remark) for title, remark in zip((tr("Request"), tr("Response"), tr("Bytes")), self._remarks, strict=True)
         ]
         cards = (
             (card(heads[0], self.trees[REQUEST]), 39),
@@ -89,12 +70,6 @@ class RequestDetail(QWidget):
         self.bytes.position_chosen.connect(self._light_field)
         formats_of(context).changed.connect(self._decode)
         self.show_row(None)
-
-    @staticmethod
-    def _head(title: str, remark: QWidget) -> QWidget:
-        head = QWidget()
-        hbox(label(title, "strong"), (remark, 1), on=head, margins=(8, 6, 8, 4), spacing=8)
-        return head
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme."""

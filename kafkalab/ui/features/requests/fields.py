@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
+from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.engine.capture.row import Row
-from kafkalab.engine.capture.tree import FieldNode, request_tree, response_tree
+from kafkalab.engine.capture.tree import request_tree, response_tree
 from kafkalab.engine.record.batch import BatchHeader
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.records.decoding import Decoder, Side
@@ -15,8 +16,6 @@ from kafkalab.records.reading.shown import CELL_CHARACTERS, JsonNode
 from kafkalab.records.record import ListedRecord, Standing
 from kafkalab.ui.language import tr, tr_message
 
-FOLDED: Final = frozenset({"header", "connection", "headers"})
-"""Fields that are not opened at first."""
 _SIDES: Final[Mapping[str, Side]] = {"key": "key", "value": "value"}
 
 

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 from kafkalab.engine.capture.query import InvalidRequestFilter
 from kafkalab.engine.capture.row import Row
 from kafkalab.ui.bridge.request_feed import RequestFeed, Snapshot
-from kafkalab.ui.features.requests.detail import GAP, RequestDetail, card, splitter
+from kafkalab.ui.features.requests.detail import RequestDetail
 from kafkalab.ui.features.requests.filter_bar import FilterBar
 from kafkalab.ui.features.requests.following import trails_of
 from kafkalab.ui.features.requests.model import RequestsModel
@@ -29,6 +29,7 @@ from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, hairline, set_role
 from kafkalab.ui.widgets.boxes import hbox, set_background, vbox
+from kafkalab.ui.widgets.cards import GAP, card, splitter
 from kafkalab.ui.widgets.form import reason_of
 from kafkalab.ui.widgets.saving import PROGRESS_AFTER_MS
 

@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from typing import Any
 
 from kafkalab.engine.capture.cutting import HEADERS_MAX
+from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.engine.capture.follow import follow, follow_record, follow_transaction, record_of
 from kafkalab.engine.capture.query import parse_filter
 from kafkalab.engine.capture.retries import Retries
 from kafkalab.engine.capture.row import Row
-from kafkalab.engine.capture.tree import FieldNode, request_tree, response_tree
+from kafkalab.engine.capture.tree import request_tree, response_tree
 from kafkalab.engine.capture.wording import answered, tone_of
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch

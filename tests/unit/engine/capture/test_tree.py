@@ -8,8 +8,9 @@ from typing import Any
 
 import pytest
 
+from kafkalab.engine.capture.field_nodes import FieldNode, path_at
 from kafkalab.engine.capture.spans import layout_of
-from kafkalab.engine.capture.tree import FieldNode, path_at, request_tree, response_tree
+from kafkalab.engine.capture.tree import request_tree, response_tree
 from kafkalab.engine.capture.wording import line_of
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.protocol.layout import FieldLayout, Layout

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from random import Random
+
+import pytest
 
 from kafkalab.engine.log.compaction.cleaner import CleaningRequest
 from kafkalab.engine.log.compaction.offset_map import ENTRY_BYTES
@@ -113,3 +116,46 @@ def test_a_request_ends_when_the_log_cannot_be_compacted_any_more(house: House) 
     assert clean_now(house) is None and offsets(house) == [0, 1]
     house.configure(cleanup_policy=frozenset({"delete"}))
     assert cleaner.facts(house.log) is None
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.thorough) for seed in range(1, 60))])
+def test_requests_at_random_moments_remove_nothing_that_is_guaranteed(house: House, seed: int) -> None:
+    rng, lag_ms, horizon_ms = Random(seed), 300, 1_000
+    house.configure(min_compaction_lag_ms=lag_ms, delete_retention_ms=horizon_ms, min_cleanable_dirty_ratio=1.0)
+    written: dict[int, tuple[str, str | None, int]] = {}
+    aborted: set[int] = set()
+    ongoing: list[int] = []
+    for step in range(80):
+        end, key, value = house.log.log_end_offset, rng.choice("abcd"), rng.choice(["v", "v", None])
+        match rng.choice(["plain", "plain", "transactional", "end", "roll"]):
+            case "roll":
+                house.log.roll()
+            case "end" if ongoing:
+                kind = rng.choice([ControlType.ABORT, ControlType.COMMIT])
+                house.marker(kind, 7)
+                aborted.update(ongoing if kind is ControlType.ABORT else ())
+                ongoing = []
+            case "transactional":
+                house.put((key, value), producer_id=7, producer_epoch=0, base_sequence=step, transactional=True)
+                ongoing.append(end)
+                written[end] = key, value, house.clock.wall_ms()
+            case _:
+                house.put((key, value))
+                written[end] = key, value, house.clock.wall_ms()
+        house.high_watermark = max(0 if step == 0 else house.high_watermark or 0, house.log.log_end_offset - rng.randrange(4))
+        now_ms, stable = house.clock.wall_ms(), house.log.last_stable_offset(house.high_watermark)
+        if clean_now(house) is None:
+            house.clock.advance(100)
+        latest = {key: offset for offset, (key, _, _) in written.items() if offset < stable and offset not in aborted}
+        guaranteed = {
+            offset
+            for offset, (key, value, at_ms) in written.items()
+            if offset >= min(stable, house.log.active_base_offset)
+            or now_ms - at_ms < lag_ms
+            or (latest.get(key) == offset and (value is not None or now_ms - at_ms < horizon_ms))
+        }
+        kept = set(offsets(house))
+        assert guaranteed <= kept
+        # A key whose tombstone is gone must not get an older value back.
+        assert all(latest[key] in kept for offset, (key, _, _) in written.items() if offset in kept - aborted and offset < stable)
+    assert len(kept) < len(written)

@@ -1,4 +1,4 @@
-"""The fields of a request or response as a tree."""
+"""The fields of a request, a response or a stored batch as a tree."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QGuiApplication, QKeyEvent, QKeySequence, QPainter, QResizeEvent
 from PySide6.QtWidgets import QMenu, QStyleOptionViewItem, QTreeWidgetItem
 
-from kafkalab.engine.capture.tree import FieldNode
-from kafkalab.ui.features.requests.fields import FOLDED
+from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.ui.itemmodels.roles import Index, MonoRole, ToneRole
 from kafkalab.ui.language import tr
 from kafkalab.ui.theme.fonts import mono_font, ui_font
@@ -20,6 +19,8 @@ from kafkalab.ui.widgets.painting import draw_text, text_width
 from kafkalab.ui.widgets.value_tree import ValueTree
 
 NoteRole: Final = int(Qt.ItemDataRole.UserRole)
+FOLDED: Final = frozenset({"header", "connection", "headers"})
+"""Fields that are not opened at first."""
 OPENED_LINES_MAX: Final = 60
 OPENED_CHILDREN_MAX: Final = 3
 """The elements of a longer list stay folded, one line each."""
@@ -66,13 +67,13 @@ class MessageTree(ValueTree):
         self.itemExpanded.connect(self._fill)
         self.itemSelectionChanged.connect(self._tell_choice)
 
-    def show_fields(self, fields: Sequence[FieldNode]) -> None:
-        """Replace the fields, and open as many as are quick to read."""
+    def show_fields(self, fields: Sequence[FieldNode], opened: Sequence[FieldNode] | None = None) -> None:
+        """Replace the fields, and open the given ones, or else as many as are quick to read."""
         self.clear()
         items = [_FieldItem(node) for node in fields]
         self.addTopLevelItems(items)
         self._lines_left = OPENED_LINES_MAX
-        self._open(items)
+        self._open([item for item in items if opened is None or any(item.node is one for one in opened)])
 
     def choose(self, path: Sequence[FieldNode]) -> None:
         """Select a field, given with the fields that contain it."""

@@ -1,0 +1,63 @@
+"""A field with its bytes: the node of the trees that are shown beside a hex dump."""
+
+from __future__ import annotations
+
+import json
+import uuid
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.common.ids import uuid_to_text
+from kafkalab.engine.common.texts import one_line
+from kafkalab.engine.record.batch import Record
+
+TEXT_SHOWN_MAX: Final = 200
+
+
+class FieldNode(NamedTuple):
+    """A field, an element of an array, a batch or a record."""
+
+    name: str
+    text: str  # the value as it is shown
+    note: str  # what the value means
+    start: int  # the range in the whole frame; inside a compressed batch, that of all its records
+    end: int
+    children: Sequence[FieldNode] = ()
+    value: Any = None
+    record: Record | None = None  # for a record, and for its key, value and headers
+    topic: str = ""  # of the record
+    partition: int = -1  # only in the node of the whole record
+
+
+def path_at(nodes: Sequence[FieldNode], position: int) -> list[FieldNode]:
+    """The nodes that contain a byte, from the outermost to the innermost."""
+    node = next((node for node in nodes if node.start <= position < node.end), None)
+    return [] if node is None else [node, *path_at(node.children, position)]
+
+
+def shown_value(value: Any) -> str:
+    """A value in one short line; bytes as text if they are one, otherwise in hex."""
+    if isinstance(value, bytes):
+        try:
+            text = value.decode()
+        except UnicodeDecodeError:
+            text = "\0"
+        text = one_line(text) if "".join(text.split()).isprintable() else value[:TEXT_SHOWN_MAX].hex(" ")
+    elif isinstance(value, uuid.UUID):
+        text = uuid_to_text(value)
+    else:
+        text = one_line(json.dumps(value, ensure_ascii=False))
+    return text if len(text) <= TEXT_SHOWN_MAX else text[:TEXT_SHOWN_MAX] + "…"
+
+
+def local_time(value_ms: int) -> str:
+    """A timestamp as date and time; empty if it is none."""
+    try:
+        return (
+            datetime.fromtimestamp(value_ms / 1000, UTC).astimezone().replace(tzinfo=None).isoformat(" ", "milliseconds")
+            if value_ms > 0
+            else ""
+        )
+    except (OverflowError, OSError, ValueError):
+        return ""

@@ -1,0 +1,39 @@
+"""Framed panels side by side, such as a tree of fields and its bytes."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QSplitter, QWidget
+
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import hbox, vbox
+
+GAP: Final = 10
+
+
+def card(*parts: QWidget) -> QFrame:
+    """A framed panel."""
+    frame = QFrame()
+    frame.setProperty("role", "card")
+    vbox(*parts, on=frame, margins=3, spacing=0)
+    return frame
+
+
+def splitter(orientation: Qt.Orientation, *parts: tuple[QWidget, int]) -> QSplitter:
+    """Cards with their shares of the room; the gaps between them can be dragged."""
+    made = QSplitter(orientation, childrenCollapsible=False, handleWidth=GAP)
+    made.setStyleSheet("QSplitter::handle { background: transparent; }")
+    for widget, share in parts:
+        made.addWidget(widget)
+        made.setStretchFactor(made.count() - 1, share)
+    made.setSizes([share * 1_000 for _, share in parts])
+    return made
+
+
+def card_head(title: str, remark: QWidget) -> QWidget:
+    """The first line of a card."""
+    head = QWidget()
+    hbox(label(title, "strong"), (remark, 1), on=head, margins=(8, 6, 8, 4), spacing=8)
+    return head

@@ -1,0 +1,56 @@
+"""Roll now, Clean now and a record's bytes, in the real window over a real cluster."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.record.batch import Record
+from kafkalab.ui.model.cleaning import cleaning_words
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.record_bytes import show_record_bytes
+from tests.support.clients.administration import client_of, write
+from tests.support.window.live_window import LiveWindow, live
+
+__all__ = ["live"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+@pytest.fixture(scope="module")
+def window_lab() -> Iterator[Lab]:
+    with Lab(1, 1, combined=True, config={"log.cleaner.backoff.ms": 3_600_000}) as lab:
+        lab.create_topic("prices", 1, 1, {"cleanup.policy": "compact", "compression.type": "gzip"})
+        with client_of(lab) as client:
+            for key in (b"a", b"a", b"b"):
+                write(client, TopicPartition("prices", 0), [Record(0, int(time.time() * 1000), key, b"value of " + key)])
+        yield lab
+
+
+def test_roll_clean_and_look_at_what_is_left(live: LiveWindow) -> None:
+    context = live.context
+    live.wait(lambda: (found := context.cluster.partition("prices", 0)) and found.replicas)
+    replica = context.cluster.topics["prices"].partitions[0].replicas[1]
+    context.show_link(Link.of_partition("prices", 0))
+    live.wait(lambda: cleaning_words(context.cluster, replica).startswith("The active segment is never cleaned"))
+    live.trigger("log.clean")
+    live.wait(lambda: "Roll the log first." in live.window.stage.banner.text())
+    live.trigger("log.roll")
+    live.wait(lambda: cleaning_words(context.cluster, replica).startswith("Compaction is due"))
+    live.trigger("log.clean")
+    live.wait(lambda: cleaning_words(context.cluster, replica) == "Everything is compacted." and replica.outline.holes == ((0, 1),))
+
+    gone, kept = (show_record_bytes(context, 1, "prices", 0, offset) for offset in (0, 2))
+    live.wait(lambda: kept.batch and "Compaction has removed" in gone.where.text())
+    assert kept.batch is not None and kept.source.text() == "the records, decompressed"
+    records = kept.batch.runs[-1].data
+    kept.bytes.position_chosen.emit(records.index(b"of b"))
+    assert (kept.tree.currentItem().text(0), records[kept.bytes.lit.start : kept.bytes.lit.stop]) == ("value", b"value of b")
+    kept.tree.choose([kept.batch.fields[1], kept.batch.fields[1].children[4]])
+    assert (kept.bytes.lit, kept.source.text()) == (range(17, 21), "00000000000000000000.log")
+    assert int(kept.bytes.lines()[0][0], 16) == kept.batch.runs[0].origin > 0
+    gone.close()
+    kept.close()
