@@ -1,4 +1,4 @@
-"""Finds the batches that a producer without idempotence has sent again after a lost answer. The broker appends those twice."""
+"""Finds the batches that a producer has sent again after a lost answer. Without idempotence the broker appends them twice."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class Retries:
     """Reads finished Produce rows in their order. Only one leader's offsets are compared, since the next may lack the first batch."""
 
     def __init__(self) -> None:
-        self._offsets: dict[tuple[int, str, str, int, int], int] = {}  # by node, client id, topic, partition and checksum
+        self._offsets: dict[tuple[object, ...], int] = {}  # by node, client id, partition and batch
         self._rows_left: dict[tuple[int, str], int] = {}
 
     def read(self, row: Row) -> None:
@@ -30,12 +30,20 @@ class Retries:
         sender = (row.node_id, row.client_id)
         rows_left = self._rows_left.pop(sender, 0)
         for part in partitions_of(row) if is_lost or rows_left else ():
-            if part.offset < 0 or part.error_code or not part.batches or (header := part.batches[0].header).producer_id >= 0:
+            if part.offset < 0 or part.error_code or not part.batches:
                 continue
-            batch = (*sender, part.topic, part.partition, header.crc)
-            if (earlier := self._offsets.get(batch, part.offset)) < part.offset:
+            header = part.batches[0].header
+            is_idempotent = header.producer_id >= 0
+            identity = (header.producer_id, header.producer_epoch, header.base_sequence) if is_idempotent else header.crc
+            batch = (*sender, part.topic, part.partition, identity)
+            earlier = self._offsets.get(batch)
+            if earlier is not None and earlier < part.offset:
                 row.mark_duplicate(part.topic, part.partition, earlier)
+            elif is_idempotent and earlier == part.offset:
+                # The broker answers a retry that it recognises with the offset of the first attempt.
+                row.mark_duplicate(part.topic, part.partition, -1)
             if is_lost:
-                self._offsets[batch], rows_left = earlier, ROWS_SEARCHED_MAX + 1
+                self._offsets.setdefault(batch, part.offset)
+                rows_left = ROWS_SEARCHED_MAX + 1
         if rows_left > 1:
             self._rows_left[sender] = rows_left - 1

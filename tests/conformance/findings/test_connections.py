@@ -172,5 +172,8 @@ def test_acks_all_with_min_insync_replicas_1(topic: str) -> None:
         assert (finding.kind, finding.client_id, finding.is_warning) == ("acks-all-one-replica", "hopeful", False)
         lab.stop(follower)
         wait_for(lambda: lab.describe().partition("risky", 0).isr == (leader,), "the follower's leaving the ISR")
+        assert not lab.findings(kind=finding.kind)[0].is_over
         write("hopeful", "risky")
         assert f"only broker {leader} of its 2 replicas was in sync" in lab.findings(client="hopeful")[0].text
+        lab.alter_topic("risky", {"min.insync.replicas": 2})
+        wait_for(lambda: lab.findings(kind=finding.kind)[0].is_over, "the end of the finding")

@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -19,6 +20,7 @@ from kafkalab.engine.capture.wording import answered, asked, line_of, time_spent
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.wording.voice import Voice
@@ -390,7 +392,41 @@ def test_json_lines_have_a_row_each(lab: Lab, wire: Wire, topic: str, tmp_path: 
     for path, complaint in ((tmp_path / "requests.txt", "must end with"), (tmp_path / "absent" / "a.jsonl", "cannot be written")):
         with pytest.raises(HostError, match=complaint):
             lab.export_requests(path)
-    assert [path.name for path in tmp_path.iterdir()] == ["requests.jsonl"]
+    with pytest.raises(HostError, match="overwrite=True"):
+        lab.export_requests(tmp_path / "requests.jsonl", [])
+    assert (tmp_path / "requests.jsonl").read_bytes()
+    lab.export_requests(tmp_path / "requests.jsonl", [], overwrite=True)
+    assert [(path.name, path.read_bytes()) for path in tmp_path.iterdir()] == [("requests.jsonl", b"")]
+
+
+def test_an_argument_of_the_wrong_type_is_named(lab: Lab, tmp_path: Path) -> None:
+    wrong: Any = 5
+    for name, call in {
+        "where": lambda: lab.requests(where=wrong),
+        "topic": lambda: lab.requests(topic=wrong),
+        "nodes": lambda: lab.capture(nodes=wrong),
+        "path": lambda: lab.export_requests(wrong),
+        "rows": lambda: lab.export_requests(tmp_path / "a.jsonl", wrong),
+        "row": lambda: lab.export_requests(tmp_path / "a.jsonl", [wrong]),
+        "cursor": lambda: lab.read_requests(wrong),
+        "client": lambda: lab.findings(wrong),
+        "finding": lambda: lab.requests_of(wrong),
+    }.items():
+        with pytest.raises(HostError, match=rf"^{name} must be of the type .*, not 5\.$"):
+            call()
+
+
+@pytest.mark.parametrize(("producer_id", "words"), [(7, "a duplicate of 0: recognised, not appended"), (-1, "offset 1: a duplicate of 0")])
+def test_a_retry_says_whether_it_was_appended_again(lab: Lab, wire: Wire, topic: str, producer_id: int, words: str) -> None:
+    request = produce(topic, b"order")
+    sequence = min(producer_id, 0)
+    batch = build_batch([Record(0, 1, None, b"order")], producer_id=producer_id, producer_epoch=sequence, base_sequence=sequence)
+    request[2]["topic_data"][0]["partition_data"][0]["records"] = batch
+    with lab.add_rule("Produce", drop="response", times=1), Wire(lab.bootstrap_servers, "pay-api") as first:
+        first.send(request)
+        wait_for(lambda: any(row.is_finished for row in lab.requests("Produce")), "the lost answer")
+    wire.ask(request)
+    assert [answered(row, SAY) for row in lab.requests(where="is:duplicate")] == [words]
 
 
 @pytest.mark.skipif(shutil.which("tshark") is None, reason="tshark is not installed, so the pcapng export was not dissected")
