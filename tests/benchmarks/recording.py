@@ -26,6 +26,7 @@ from tests.support.clients.wire import Wire
 
 SECONDS = 20
 PARTITIONS = 1_000
+BUSY_REPLICAS = 600
 
 
 def processor_s_during(work: Callable[[], None]) -> tuple[float, float]:
@@ -63,13 +64,13 @@ def measure_load(path: Path) -> None:
 
 
 def measure_memory(path: Path) -> None:
-    """An hour on a virtual clock, in which every replica of 1,000 partitions changes between any two polls."""
+    """An hour on a virtual clock, in which the replicas of 200 partitions change between any two polls."""
     for target in (None, path):
         hub, now_ms, polls_s = TelemetryHub(), time.time() * 1000, []
         recorder = Recorder(hub, About(), target, lambda: now_ms)  # noqa: B023
         per_report = round(600_000 / POLL_MS)
         for step in range(1, 6 * per_report + 1):
-            for at in range(3 * PARTITIONS):
+            for at in range(3 * PARTITIONS if step == 1 else BUSY_REPLICAS):
                 offset = step * (17 + at // 3 % 50) + step * at % 7
                 hub.level(ReplicaKey(at % 3, "payments", at // 3), ReplicaLevel(at % 3 == 0, 0, 0, offset, offset - 3, offset * 113, 1))
             now_ms += POLL_MS
@@ -81,7 +82,7 @@ def measure_memory(path: Path) -> None:
                 process_mb = psutil.Process().memory_info().rss / 1e6
                 print(f"{'file' if target else 'memory'}, minute {step // per_report * 10}: {kept_mb:.0f} MB, process {process_mb:.0f} MB")
         recorder.close()
-        print(f"a frame of {3 * PARTITIONS:,} levels is recorded in {statistics.mean(polls_s) * 1000:.1f} ms")
+        print(f"a frame of {BUSY_REPLICAS:,} levels is recorded in {statistics.mean(polls_s) * 1000:.1f} ms")
     before_s = time.thread_time()
     opened = open_recording(path)
     opened_s = time.thread_time()

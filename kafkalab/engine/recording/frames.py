@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from string import Formatter
+from types import GenericAlias
 from typing import Annotated, Any, Final, NamedTuple
 
 import msgspec
@@ -136,14 +137,24 @@ def decode_frames(data: bytes, layouts: Layouts | None, after_ms: float, until_m
                 if name in LEVELS_BY_KEY:
                     # Readers go by the kind of a key, and rely on the class of its level.
                     kind = KEYS[name]._field_defaults["kind"]
-                    levels.update([item for item in _built(_parsed(raw), _item_type(name), layouts) if item[0].kind == kind])
+                    levels.update([item for item in _items(name, raw, layouts) if item[0].kind == kind])
             yield Frame(events, levels, stored.dropped, stored.at_ms)
 
 
+def _items(name: str, raw: msgspec.Raw, layouts: Layouts | None) -> list[Any]:
+    """The keys of one class with their levels."""
+    kind, decoder = _item_type(name)
+    if layouts is None:
+        # This is twice as fast, but refuses texts with templates.
+        with suppress(*MALFORMED):
+            return decoder.decode(raw)
+    return _built(_parsed(raw), kind, layouts)
+
+
 @cache
-def _item_type(name: str) -> Any:
-    key, level = KEYS[name], LEVELS_BY_KEY[name]
-    return tuple[key, level | None]  # type: ignore[valid-type]
+def _item_type(name: str) -> tuple[Any, Decoder[list[Any]]]:
+    kind = GenericAlias(tuple, (KEYS[name], LEVELS_BY_KEY[name] | None))
+    return kind, Decoder(GenericAlias(list, kind))
 
 
 def _parsed(raw: msgspec.Raw) -> Any:

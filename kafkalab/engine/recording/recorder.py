@@ -102,8 +102,8 @@ class Recorder:
 
     def snapshot(self) -> Recording:
         """What is in memory."""
-        with self._guarded():
-            self._poll()
+        self.poll()
+        with self._lock:
             return self._recording.copy()
 
     def close(self) -> None:
@@ -131,6 +131,10 @@ class Recorder:
                 yield
             except RecordingError as e:
                 _log.error("The recording has stopped, and the cluster runs on. %s", e)
+                self._end()
+            except Exception:
+                # The caller may be a command, or the end of the cluster.
+                _log.exception("The recording has stopped, and the cluster runs on.")
                 self._end()
 
     def _end(self) -> None:

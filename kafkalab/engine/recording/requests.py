@@ -12,7 +12,7 @@ import msgspec
 
 from kafkalab.engine.capture.frames import Gap
 from kafkalab.engine.capture.packing import CLOSED, OPENED, Rare, unpack
-from kafkalab.engine.protocol.apis import API_SPECS
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.recording.blocks import Block, BlockKind, make_block
 from kafkalab.engine.recording.frames import MALFORMED, TIME_MAX_MS
 from kafkalab.engine.recording.recording import BLOCK_BYTES
@@ -118,14 +118,13 @@ def read_requests(blocks: Iterable[Block]) -> RingUpdate:
 def _is_sound(chunk: RowChunk) -> bool:
     try:
         connection, rows = unpack(chunk)
-        for _, _, api_key, version, arrived_ms, began_ms, handled_ms, ended_ms, _, _, _, _, plain in rows:
+        for _, _, api_key, version, arrived_ms, began_ms, handled_ms, ended_ms, _, response, _, _, plain in rows:
             rare = Rare(*plain)
             if rare.rule:
                 msgspec.convert(rare.rule, AppliedRule)
             times = (arrived_ms, began_ms, handled_ms, ended_ms, chunk.ended_ms, rare.throttled_ms, arrived_ms + connection.wall_offset_ms)
             if not (
-                (api_key in API_SPECS or api_key in (OPENED, CLOSED))
-                and version >= (API_SPECS[api_key].min_version if api_key >= 0 else 0)
+                _is_known(api_key, version, is_answered=bool(response))
                 and all(0 <= time_ms <= TIME_MAX_MS for time_ms in times)
                 and _are_sound(rare.request_gaps)
                 and _are_sound(rare.response_gaps)
@@ -134,6 +133,13 @@ def _is_sound(chunk: RowChunk) -> bool:
     except MALFORMED:
         return False
     return True
+
+
+def _is_known(api_key: int, version: int, *, is_answered: bool) -> bool:
+    if (spec := API_SPECS.get(api_key)) is None:
+        return api_key in (OPENED, CLOSED) and not is_answered
+    # Only ApiVersions is answered in a version that is too new.
+    return spec.min_version <= version and (version <= spec.max_version or api_key == ApiKey.API_VERSIONS or not is_answered)
 
 
 def _are_sound(gaps: Sequence[Gap]) -> bool:

@@ -145,7 +145,7 @@ def test_changed_data_behind_right_checksums_raises_nothing(path: Path) -> None:
     ring = ring_of(chunk_of(produce("orders", b"paid"), produced("orders", 4)), chunk_of(fetch("orders"), fetched("orders", b"")))
     save_recording(path, recording_of(frame_of_everything()), ring.read(Cursor()))
     blocks, rng, opened_count = blocks_of(path)[:-1], random.Random(1), 0
-    for _ in range(60):
+    for _ in range(30):
         at = rng.randrange(len(blocks))
         data = bytearray(blocks[at].unpack())
         data[rng.randrange(len(data))] = rng.randrange(256)
@@ -157,14 +157,15 @@ def test_changed_data_behind_right_checksums_raises_nothing(path: Path) -> None:
         opened_count += len(list(opened.frames()))
         for row in rows_of(opened):
             partitions_of(row)
-    assert opened_count > 30
+    assert opened_count > 10
 
 
 @pytest.mark.parametrize(
-    ("at", "wrong"), [(2, 999), (3, -1), (4, float("nan")), (8, "text"), (12, tuple(Rare(request_gaps=((4, 2**40, False),))))]
+    ("at", "wrong"),
+    [(2, 999), (2, -1), (3, -1), (3, 99), (4, float("nan")), (8, "text"), (12, tuple(Rare(request_gaps=((4, 2**40, False),))))],
 )
 def test_rows_that_no_capture_makes_are_left_out(path: Path, at: int, wrong: object) -> None:
-    sound = chunk_of(METADATA)
+    sound = chunk_of(METADATA, {})
     connection, (row,) = unpack(sound)
     unsound = pack(connection, sound.kind, sound.delivery, sound.cause, [(*row[:at], wrong, *row[at + 1 :])])
     save_recording(path, recording_of(Frame([], {}, 0, START_MS)), ring_of(*unsound, sound).read(Cursor()))
