@@ -65,7 +65,9 @@ Catalog = dict[str, dict[Text, str]]
 def _calls(node: ast.AST, at_import: bool = True) -> Iterator[tuple[str, ast.Call, bool]]:
     """The calls of plain names and of a ``Voice``'s methods, and whether each runs when its module is imported."""
     match node:
-        case ast.Call(func=ast.Name(name) | ast.Attribute(ast.Name("say" | "self"), "tr" | "trn" as name)):
+        case ast.Call(
+            func=ast.Name(name) | ast.Attribute(ast.Name("say" | "self") | ast.Attribute(attr="say" | "_say"), "tr" | "trn" as name)
+        ):
             yield name, node, at_import
     is_function = isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda)
     for child in ast.iter_child_nodes(node):

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
 from kafkalab.engine.telemetry.wording import words_of
-from kafkalab.engine.telemetry.wording.faults import cut_off, party_words
+from kafkalab.engine.telemetry.wording.faults import cut_off
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.engine.why.chain import Chain, Step, Thing
 from kafkalab.engine.why.faults import CLIENTS, absences, link_faults, obstacles
@@ -48,8 +48,7 @@ class Tracer:
             first, *more = alike
             if more and isinstance(first.event, ev.LinkCut):
                 targets = [step.event.target for step in (first, *more) if isinstance(step.event, ev.LinkCut)]
-                others = ", ".join(party_words(target, self.say) for target in dict.fromkeys(targets))
-                first = replace(first, headline=cut_off(first.event, others, self.say))
+                first = replace(first, headline=cut_off(first.event, list(dict.fromkeys(targets)), self.say))
             steps.append(first)
         return Chain(tuple(steps))
 
@@ -135,7 +134,7 @@ class Tracer:
             if resigned is None:
                 self.silence(former.node_id, [event.node_id], began_ms, began_ms)
             else:
-                faults = obstacles(history, former.node_id, None, began_ms, event.at_ms)
+                faults = obstacles(history, former.node_id, None, began_ms, resigned.at_ms)
                 others = {one.node_id for one in changes} | set(former.votes)
                 self.trace(*faults or [one for other in sorted(others) for one in absences(history, other, began_ms, began_ms)], resigned)
         votes = history.find(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
@@ -19,6 +20,7 @@ from kafkalab.ui.model.error_rules import advice_of, reason_of
 from kafkalab.ui.model.ledger import Scope
 from kafkalab.ui.model.ledger_words import COUNTS
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.timeline.groups import short_cause
 from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.model.why import CountOf, EntryOf, ErrorOf, Moment, Question
 
@@ -31,9 +33,14 @@ class Answer(NamedTuple):
     advice: str = ""
 
 
+class _ShortVoice(WindowVoice):
+    def message(self, message: str) -> str:
+        return short_cause(message)
+
+
 def answer(cluster: ClusterModel, question: Question) -> Answer:
     """The chain for a question. It has no steps if nothing about it was recorded."""
-    tracer, advice = Tracer(cluster.events, WindowVoice(cluster.node_name)), ""
+    tracer, advice = Tracer(cluster.events, _ShortVoice(cluster.node_name)), ""
     match question:
         case ev.GroupStateChanged():
             return answer(cluster, Moment(Link.group(question.group_id), question.at_ms))
@@ -66,7 +73,7 @@ def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
     return next(filter(cluster.exists, links), None)
 
 
-def _trace_entry(tracer: Tracer, entries: list[LedgerEntry]) -> str:
+def _trace_entry(tracer: Tracer, entries: Sequence[LedgerEntry]) -> str:
     if not entries:
         return ""
     entry = entries[0]

@@ -31,6 +31,7 @@ class Part(StrEnum):
     RULES = "rules"  # rules, their counts, or the requests that they hold
     FINDINGS = "findings"
     LEDGER = "ledger"  # its counts or entries
+    LEDGER_ENTRIES = "ledger_entries"
     DROPPED = "dropped"  # the count of dropped events
 
 

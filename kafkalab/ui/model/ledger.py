@@ -49,6 +49,7 @@ class LedgerBook:
         self._counts: dict[str, LedgerLevel] = {}
         self._troubled: dict[str, LedgerLevel] = {}  # the topics with another count than acknowledged
         self._entries: dict[TopicPartition, dict[str, list[LedgerEntry]]] = {}  # by kind
+        self._found: dict[tuple[Scope, str], list[LedgerEntry]] = {}  # diagnoses ask for the same entries at each refresh
 
     def lost(self, topic: str, partition: int) -> Sequence[LedgerEntry]:
         """The lost ranges of a partition. Their offsets are those of ``step.leader_epoch``; the present log has other records there."""
@@ -58,8 +59,10 @@ class LedgerBook:
         """The ranges of a partition's log that are further copies."""
         return self._entries.get(TopicPartition(topic, partition), {}).get("duplicated", ())
 
-    def entries(self, scope: Scope, kind: str = "") -> list[LedgerEntry]:
+    def entries(self, scope: Scope, kind: str = "") -> Sequence[LedgerEntry]:
         """The entries that are still kept, of one kind or of all, newest first."""
+        if (scope, kind) in self._found:
+            return self._found[scope, kind]
         found = (
             entry
             for tp, kinds in self._entries.items()
@@ -69,7 +72,7 @@ class LedgerBook:
             for entry in entries
             if scope.has(entry.group or entry.client_id, is_group=name in GROUP_KINDS)
         )
-        return sorted(found, key=lambda entry: -entry.step.at_ms)
+        return self._found.setdefault((scope, kind), sorted(found, key=lambda entry: -entry.step.at_ms))
 
     def count(self, scope: Scope, kind: str) -> Count:
         """A count by the name of its field, such as ``acknowledged``."""
@@ -108,7 +111,8 @@ class LedgerBook:
             self._entries.pop(tp, None)
             for entry in () if level is None else level.entries:
                 self._entries.setdefault(tp, {}).setdefault(entry.kind, []).append(entry)
-            change.parts.add(Part.LEDGER)
+            self._found.clear()
+            change.parts |= {Part.LEDGER, Part.LEDGER_ENTRIES}
             change.touch_replica(tp)
 
 

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
-
-
-def party_words(party: int, say: Voice) -> str:
-    """A node, or all clients."""
-    return say.tr("clients") if party < 0 else say.node(party)
 
 
 def _link_cut(event: ev.LinkCut, say: Voice) -> Words:
@@ -19,23 +15,23 @@ def _link_cut(event: ev.LinkCut, say: Voice) -> Words:
         if event.both_ways
         else say.tr("{target} receives nothing from {source}")
     )
-    return Words(text.format(source=party_words(event.source, say), target=party_words(event.target, say)), say.by(event.cause))
+    return Words(text.format(source=say.parties([event.source]), target=say.parties([event.target])), say.by(event.cause))
 
 
-def cut_off(event: ev.LinkCut, others: str, say: Voice) -> str:
-    """The headline for a cut together with the further cuts of its source. ``others`` names all their targets."""
+def cut_off(event: ev.LinkCut, targets: Sequence[int], say: Voice) -> str:
+    """The headline for a cut together with the further cuts of its source."""
     text = say.tr("{source} is cut off from {others}") if event.both_ways else say.tr("{others} receive nothing from {source}")
-    return text.format(source=party_words(event.source, say), others=others)
+    return text.format(source=say.parties([event.source]), others=say.parties(targets))
 
 
 def _link_impaired(event: ev.LinkImpaired, say: Voice) -> Words:
     text = say.tr("link between {source} and {target}: {fault}") if event.both_ways else say.tr("link from {source} to {target}: {fault}")
-    headline = text.format(source=party_words(event.source, say), target=party_words(event.target, say), fault=say.message(event.detail))
+    headline = text.format(source=say.parties([event.source]), target=say.parties([event.target]), fault=say.message(event.detail))
     return Words(headline, say.by(event.cause))
 
 
 def _link_healed(event: ev.LinkHealed, say: Voice) -> Words:
-    source, target = (party_words(party, say) for party in sorted((event.source, event.target), key=lambda party: (party < 0, party)))
+    source, target = (say.parties([party]) for party in sorted((event.source, event.target), key=lambda party: (party < 0, party)))
     return Words(say.tr("link between {source} and {target} healed").format(source=source, target=target), say.by(event.cause))
 
 

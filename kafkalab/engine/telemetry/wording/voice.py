@@ -52,6 +52,10 @@ class Voice:
         """A list."""
         return ", ".join(names)
 
+    def parties(self, ids: Sequence[int]) -> str:
+        """The ends of links: nodes, and -1 for all clients."""
+        return ", ".join(self.tr("clients") if party < 0 else self.node(party) for party in ids)
+
     def by(self, cause: str) -> str:
         """Who did something to the cluster: ``by you``, or ``by signal 9`` when another program killed a process."""
         return self.tr("by {cause}").format(cause=self.message(cause)) if cause else ""

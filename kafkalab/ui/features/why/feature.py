@@ -38,6 +38,7 @@ def install(context: WindowContext) -> None:
             on=_KINDS,
             tip=tr("The recorded facts that led to the last election or rebalance"),
             why_not=why_not,
+            only_shows=True,
         )
     )
     context.add_inspector_button([LinkKind.PARTITION, LinkKind.QUORUM], "why.ask")

@@ -75,7 +75,7 @@ class StepRow(QWidget):
 class WhyPanel(StageView):
     """The chain grows as the cluster goes on. It stays whole while its steps lead into the past."""
 
-    PARTS = (Part.TIMELINE, Part.LEDGER)
+    PARTS = (Part.TIMELINE, Part.LEDGER_ENTRIES)
 
     def __init__(self, context: WindowContext) -> None:
         super().__init__()
@@ -147,6 +147,7 @@ class WhyPanel(StageView):
         context, step = self._context, row.step
         # Until the window is live again, the model knows less than the chain.
         self._answered_ms = max(self._answered_ms, context.cluster.now_ms)
+        context.show_moment(step.at_ms)
         if (link := link_of(context.cluster, step.thing)) is not None:
             context.show_link(link)
         # A new selection has taken the inspector.

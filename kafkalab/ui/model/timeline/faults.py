@@ -62,8 +62,8 @@ class FaultNarrator:
             self._keep(("cut", event.source, event.both_ways, event.cause), row, mark, event)
             return
         command.pairs.append((event.source, event.target))
-        others = party_list([target for _, target in command.pairs], self._name_of)
-        self._timeline.rewrite(command.row, cut_off(event, others, self._timeline.voice), command.row.detail)
+        headline = cut_off(event, [target for _, target in command.pairs], self._timeline.voice)
+        self._timeline.rewrite(command.row, headline, command.row.detail)
         command.row.link = Link.node(event.source)
         self._failover.relabel(
             command.mark,

@@ -48,7 +48,7 @@ class GroupNarrator:
     def _tell(self, event: ev.GroupStateChanged, glyph: str, tone: Tone, *more: str) -> TimelineRow:
         """The words of the log, without Kafka's names of the two states."""
         headline = f"{group_in_state(event, self._timeline.voice)}, {generation(event, self._timeline.voice)}"
-        words = Words(headline, _cause(event), trn("{n} member", "{n} members", event.members), *more)
+        words = Words(headline, short_cause(event.cause), trn("{n} member", "{n} members", event.members), *more)
         return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))
 
     def group_state_held(self, event: ev.GroupStateChanged) -> None:
@@ -57,11 +57,11 @@ class GroupNarrator:
         headline = tr("{name} sees {group_id} as {new_state}, generation {generation}, but is no longer its coordinator").format(
             name=name, group_id=event.group_id, new_state=group_state_word(event.new_state), generation=event.generation
         )
-        self._timeline.add(event, "▲", Tone.MUTED, Words(headline, _cause(event)), Link.node(event.node_id))
+        self._timeline.add(event, "▲", Tone.MUTED, Words(headline, short_cause(event.cause)), Link.node(event.node_id))
 
     def _rebalance_goes_on(self, event: ev.GroupStateChanged) -> None:
         """A rebalance has one row for its course, however many members join meanwhile, and one for its end."""
-        cause = _cause(event)
+        cause = short_cause(event.cause)
         course = self._rebalances.get(event.group_id)
         if course is None:
             row = self._tell(event, "◌", Tone.TEXT)
@@ -117,6 +117,6 @@ class GroupNarrator:
         )
 
 
-def _cause(event: ev.GroupStateChanged) -> str:
-    """Without the UUIDs at the end of member ids."""
-    return tr_message(edited(event.cause, lambda value: _UUID_TAIL.sub("", value)))
+def short_cause(cause: str) -> str:
+    """Translated, and without the UUIDs at the end of member ids."""
+    return tr_message(edited(cause, lambda value: _UUID_TAIL.sub("", value)))

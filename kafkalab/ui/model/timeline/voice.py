@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.ui import language
-from kafkalab.ui.model.faults import describe_offset
+from kafkalab.ui.model.faults import describe_offset, party_list
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_ms, join_names
 
 
@@ -33,6 +33,9 @@ class WindowVoice(Voice):
 
     def clock_offset(self, seconds: float) -> str:
         return describe_offset(seconds)
+
+    def parties(self, ids: Sequence[int]) -> str:
+        return party_list(ids, self.node)
 
     def names(self, names: Sequence[str]) -> str:
         return join_names(list(names))
