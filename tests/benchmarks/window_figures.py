@@ -3,6 +3,7 @@
 python -m tests.benchmarks.window_figures scale        1,000 topics, 3,000 partitions of 3 replicas, 500 writing clients
 python -m tests.benchmarks.window_figures start        from the start of the process to the first painted frame
 python -m tests.benchmarks.window_figures throughput   a producer's MB/s with the window, and with ``kafkalab serve``
+python -m tests.benchmarks.window_figures picture      the Log picture over 10⁹ offsets and 1,000 segments; from made-up levels
 
 A view's frames are the beats of a 60 Hz timer that the Qt thread serves while it keeps that view up to date. On a busy machine
 only the processor times say something.
@@ -210,11 +211,55 @@ def throughput() -> None:
     print(f"median: {statistics.median(shares):.0f} %")
 
 
+# --- the Log picture -------------------------------------------------------------------------------
+
+
+def picture() -> None:
+    """Each frame takes a longer log from the model, zooms a step between the whole log and one record, and paints all anew."""
+    from fractions import Fraction
+
+    from PySide6.QtWidgets import QApplication, QWidget
+
+    from kafkalab.engine.log.cells import Cells
+    from kafkalab.engine.telemetry.outlines import TransactionRange
+    from kafkalab.ui.model.cluster import ClusterModel
+    from kafkalab.ui.model.picture.viewport import Fit
+    from kafkalab.ui.widgets.boxes import vbox
+    from kafkalab.ui.widgets.log_picture.overview import Overview
+    from kafkalab.ui.widgets.log_picture.view import LogPicture
+    from tests.support.window import log_samples
+
+    app, model, end = QApplication([]), ClusterModel(), 10**9
+    log_samples.quiet(model)
+    segments = tuple(one._replace(empty_offsets=1_000 * at) for at, one in enumerate(log_samples.even_segments(end, 1_000)))
+    aborted = tuple(TransactionRange(first, first + 5, 1, True) for first in range(end - 6_400, end, 100))
+    holes = tuple((first, first + 2) for first in range(end - 2_560, end, 10))
+    page, view = QWidget(), LogPicture(model, lambda: log_samples.scene_of(model))
+    vbox(view, Overview(view), on=page)
+    page.resize(1_200, 340)
+    page.show()
+    cells = Cells(tuple(log_samples.cell(at, key=b"order-%d" % at) for at in range(end - 128, end + 128)), end - 128, end + 128)
+    view.set_cells({(log_samples.ORDERS, broker): cells for broker in log_samples.BROKERS})
+    frames, factor = [], Fraction(2, 3)
+    for grown in range(1_000):
+        change = log_samples.tell_log(model, end + grown // 10, segments=segments, transactions=aborted, holes=holes)
+        began = time.thread_time()
+        view.apply_change(change)
+        if grown == 0:
+            view.follow(Fit.WHOLE)
+        factor = Fraction(3, 2) if view.viewport.span == 1 else Fraction(2, 3) if view.viewport.span > end else factor
+        view.zoom(factor)
+        app.processEvents()
+        frames.append((time.thread_time() - began) * 1000)
+    print(f"processor time a frame: median {statistics.median(frames):.1f} ms, p99 {statistics.quantiles(frames, n=100)[-1]:.1f} ms")
+
+
 if __name__ == "__main__":
     parts: dict[str, Callable[..., None]] = {
         "scale": lambda: run_program(scale),
         "start": start,
         "throughput": throughput,
+        "picture": picture,
         "crowd": crowd,
         "tell-paint": lambda: run_program(tell_paint),
         "tell-address": lambda: run_program(tell_address),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalab.ui.model.entities import Partition
+from kafkalab.ui.model.entities import GroupPartition, Partition
 
 
 def refresh_lags(partition: Partition, *, leader_is_away: bool) -> None:
@@ -25,3 +25,8 @@ def refresh_lags(partition: Partition, *, leader_is_away: bool) -> None:
         # An own replica that has not reported is new and empty. Of an attached cluster's nothing is known, not even its segments.
         is_unknown = replica.log_end_offset < 0 and replica.segments < 0
         replica.lag = 0 if is_unknown else max(end - max(replica.log_end_offset, 0), 0)
+
+
+def sampled_position(place: GroupPartition, partition: Partition) -> tuple[int, int]:
+    """A group's committed offset and the high watermark as of the last sample, so that they agree with its lag."""
+    return place.sampled if place.sampled[1] >= 0 else (place.committed, partition.high_watermark)

@@ -133,6 +133,10 @@ class PaintedView(QWidget):
     def selection_changed(self) -> None:
         """Called after the selection has changed."""
 
+    def focused_region(self) -> HitRegion | None:
+        """The region on which the keyboard acts."""
+        return self._focus
+
     # --- Qt ------------------------------------------------------------------------------------
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -210,7 +214,7 @@ class PaintedView(QWidget):
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         """Ask for the menu of the thing that is under the pointer or has the keyboard focus."""
         by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
-        region = self._focus if by_key else self.regions.at(QPointF(event.pos()))
+        region = self.focused_region() if by_key else self.regions.at(QPointF(event.pos()))
         if region is None or region.action is not None:
             return
         place = self.mapToGlobal(region.rect.center().toPoint()) if by_key else event.globalPos()

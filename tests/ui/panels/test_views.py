@@ -1,4 +1,4 @@
-"""The topic, groups and clients views, with and without data."""
+"""The groups and clients views, with and without data."""
 
 from __future__ import annotations
 
@@ -22,19 +22,16 @@ from kafkalab.ui.features.groups.facts import group_table
 from kafkalab.ui.features.groups.heading import group_line
 from kafkalab.ui.features.groups.members_tab import GroupsView, rebalances
 from kafkalab.ui.features.topics.facts import replica_table
-from kafkalab.ui.features.topics.log_tab import TopicView
-from kafkalab.ui.features.topics.replica_bars import FIGURES_HEIGHT, _row_height, round_up, tail_span
 from kafkalab.ui.features.traffic.controls import RATE_MAX, TrafficControls, rate_of, step_of
 from kafkalab.ui.features.transactions.view import TransactionsView
 from kafkalab.ui.itemmodels.export import as_csv, as_json, table_of, write_table
 from kafkalab.ui.itemmodels.tables import Column, SortedTable, TableModel
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.transactions import HELD_LONG_MS
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.theme.formats import format_count
-from kafkalab.ui.theme.tokens import DARK, LIGHT
+from kafkalab.ui.theme.tokens import DARK
 from kafkalab.ui.widgets.actions import ActionRegistry
 from kafkalab.ui.widgets.basic import ElidedLabel
 from kafkalab.ui.widgets.pictures import write_picture
@@ -48,63 +45,6 @@ pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 def _colours(view: QWidget) -> set[str]:
     image: QImage = view.grab().toImage()
     return {QColor(image.pixel(QPoint(x, y))).name() for x in range(0, image.width(), 3) for y in range(0, image.height(), 3)}
-
-
-# --- topic -------------------------------------------------------------------------------------------
-
-
-def test_the_topic_view_shows_what_is_selected(
-    qtbot: QtBot, model: ClusterModel, broken: SampleCluster, selection: Selection, registry: ActionRegistry
-) -> None:
-    view = TopicView(model, selection, registry)
-    qtbot.addWidget(view)
-    view.resize(900, 600)
-    view.show()
-    assert view.topic_name == "orders"
-    selection.select(Link.of_partition("payments", 2))
-    assert view.topic_name == "payments"
-    partition = view.bars.partition_at(40)
-    assert partition is not None and partition.topic == "payments"
-    chosen: list[Link] = []
-    view.bars.selected.connect(chosen.append)
-    qtbot.mouseClick(view.bars, Qt.MouseButton.LeftButton, pos=QPoint(300, 40))
-    assert chosen == [partition.link]
-    assert "offline" in view.bars.accessibleDescription()
-
-
-def test_bars_are_painted_in_the_topics_colour(
-    qtbot: QtBot, model: ClusterModel, broken: SampleCluster, selection: Selection, registry: ActionRegistry
-) -> None:
-    view = TopicView(model, selection, registry)
-    qtbot.addWidget(view)
-    view.resize(900, 600)
-    for theme in (DARK, LIGHT):
-        view.set_theme(theme)
-        assert "#0072b2" in _colours(view.bars)
-
-
-def test_without_topics_the_view_offers_to_create_one(
-    qtbot: QtBot, model: ClusterModel, selection: Selection, registry: ActionRegistry
-) -> None:
-    view = TopicView(model, selection, registry)
-    qtbot.addWidget(view)
-    assert view.topic_name == ""
-    view.apply(SampleCluster().feed(model))
-    view.show()
-    assert view.topic_name == "orders"
-
-
-def test_the_tail_axis_reaches_every_replica(model: ClusterModel, broken: SampleCluster) -> None:
-    partitions = model.topics["orders"].sorted_partitions
-    span = tail_span(partitions)
-    for partition in partitions:
-        for replica in partition.replicas.values():
-            assert partition.log_end_offset - replica.log_end_offset < span
-
-
-@pytest.mark.parametrize(("value", "rounded"), [(0, 1), (1, 1), (3, 5), (1_000, 1_000), (1_001, 2_000), (6_000, 10_000)])
-def test_axes_are_round(value: int, rounded: int) -> None:
-    assert round_up(value) == rounded
 
 
 # --- groups --------------------------------------------------------------------------------------------
@@ -285,7 +225,7 @@ def test_tables_are_written_as_csv_and_json(qtbot: QtBot, tmp_path: Path) -> Non
 def test_views_are_written_as_png_and_svg(
     qtbot: QtBot, model: ClusterModel, broken: SampleCluster, selection: Selection, registry: ActionRegistry, tmp_path: Path
 ) -> None:
-    view = TopicView(model, selection, registry)
+    view = GroupsView(model, selection, registry)
     qtbot.addWidget(view)
     view.resize(700, 400)
     write_picture(view, tmp_path / "topic.png", "Topic")
@@ -336,13 +276,6 @@ def test_in_a_narrow_view_rebalances_are_below_the_members(
     view.resize(560, 600)
     # The page needs a second pass to grow beyond the view.
     qtbot.waitUntil(lambda: view._history.geometry().top() > view._matrix_scroll.geometry().bottom())
-
-
-def test_three_lines_of_figures_have_room_beside_one_replica() -> None:
-    partition = Partition("lonely", 0)
-    partition.leader, partition.replica_ids, partition.isr = 1, (1,), (1,)
-    partition.replicas = {1: Replica(1)}
-    assert _row_height(partition) >= FIGURES_HEIGHT + 10, "the next row begins below them"
 
 
 # --- transactions --------------------------------------------------------------------------------------

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import cast
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.facts import group_table
@@ -40,12 +39,9 @@ def install(context: WindowContext) -> None:
         return view
 
     def offsets() -> QWidget:
-        from kafkalab.ui.features.groups.offsets_tab import OffsetsTab
-        from kafkalab.ui.features.groups.position import PositionPicture
+        from kafkalab.ui.features.groups.position import PositionTab
 
-        tab = OffsetsTab(context, chosen)
-        cast("QVBoxLayout", tab.layout()).insertWidget(0, context.adopt(PositionPicture(context, chosen)), 2)
-        return tab
+        return PositionTab(context, chosen)
 
     def rebalances() -> QWidget:
         from kafkalab.ui.features.groups.rebalances_tab import RebalancesTab

@@ -22,6 +22,7 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.offsets import sampled_position
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.changes.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column
 from kafkalab.ui.shell.changes.query import Query
@@ -201,7 +202,7 @@ class OffsetsTab(StageView):
         rows = []
         for tp, place in sorted(group.partitions.items()):
             if (partition := self._context.cluster.partition(*tp)) is not None:
-                committed, end = place.sampled if place.sampled[1] >= 0 else (place.committed, partition.high_watermark)
+                committed, end = sampled_position(place, partition)
                 rows.append(OffsetRow(tp, committed, -1, range(partition.log_start_offset, end)))
         return rows
 

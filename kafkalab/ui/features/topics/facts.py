@@ -9,6 +9,7 @@ from kafkalab.ui.language import translatable
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.picture.scenes import replica_scene
 from kafkalab.ui.model.states import REPLICA_SIGNS
 
 
@@ -17,6 +18,7 @@ class ReplicaRow(NamedTuple):
 
     partition: Partition
     replica: Replica
+    offsets: str  # what the Log picture shows of it
 
 
 REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (
@@ -35,6 +37,7 @@ REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (
     Column(translatable("Lag"), lambda one: str(one.replica.lag)),
     Column(translatable("Size bytes"), lambda one: str(one.replica.size_bytes) if one.replica.size_bytes >= 0 else ""),
     Column(translatable("Segments"), lambda one: str(one.replica.segments) if one.replica.segments >= 0 else ""),
+    Column(translatable("Offsets"), lambda one: one.offsets),
 )
 
 
@@ -42,7 +45,10 @@ def replica_table(cluster: ClusterModel, topic_name: str) -> TableModel[ReplicaR
     """A topic's replicas."""
     topic = cluster.topics.get(topic_name)
     partitions = [] if topic is None else topic.sorted_partitions
-    rows = [ReplicaRow(partition, replica) for partition in partitions for replica in partition.replicas.values()]
+    rows = []
+    for partition in partitions:
+        words = {lane.node_id: words for lane, words in replica_scene(cluster, partition).facts()}
+        rows += [ReplicaRow(partition, replica, words[replica.node_id]) for replica in partition.replicas.values()]
     model: TableModel[ReplicaRow] = TableModel(
         REPLICAS,
         lambda one: (one.partition.topic, one.partition.partition, one.replica.node_id),

@@ -52,9 +52,7 @@ def _add_pages(context: WindowContext) -> None:
     def log() -> QWidget:
         from kafkalab.ui.features.topics.log_tab import TopicView
 
-        view = TopicView(context.cluster, context.selection, context.registry)
-        view.follow(context.selection.latest(*TOPIC_KINDS))
-        return view
+        return TopicView(context)
 
     def replicas() -> QWidget:
         from kafkalab.ui.features.topics.replicas_tab import ReplicasTab
@@ -83,7 +81,7 @@ def _add_pages(context: WindowContext) -> None:
             help_page="topics.md",
         )
     )
-    context.add_tab(TOPIC, "partitions", tr("Log", "of a topic"), log, order=10).facts = lambda: replica_table(
+    context.add_tab(TOPIC, "partitions", tr("Log", "of a topic"), log, order=10, help_page="log-picture.md").facts = lambda: replica_table(
         context.cluster, context.topic
     )
     context.add_tab(TOPIC, "replicas", tr("Replicas"), replicas, order=30, help_page="topics.md#replicas")

@@ -1,152 +1,101 @@
-"""The topic view: the replicas of each partition as bars, and the segments of one partition."""
+"""A topic's Log tab: the picture of one partition's replicas or of all partitions, and that partition's segments."""
 
 from __future__ import annotations
 
 from typing import Final
 
-from PySide6.QtCore import QPoint, Qt
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QButtonGroup, QSplitter, QStackedLayout, QWidget
+from PySide6.QtWidgets import QStackedLayout, QWidget
 
-from kafkalab.ui.features.topics.replica_bars import ReplicaBars, Scale
 from kafkalab.ui.features.topics.segments import SegmentsPanel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
-from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.entities import Partition, Topic
-from kafkalab.ui.model.links import Link, LinkKind
-from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.model.entities import Partition
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.picture.lanes import Scene
+from kafkalab.ui.model.picture.scenes import replica_scene, topic_scene
+from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
+from kafkalab.ui.shell.log_panel import LogPanel, above_picture
 from kafkalab.ui.shell.stage_view import StageView
-from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.actions import ActionRegistry
-from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, segment_button
-from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.basic import Chooser, EmptyState
+from kafkalab.ui.widgets.boxes import set_background, vbox
 
-BOTH_FROM: Final = 440
-"""The height from which bars and segments are shown together."""
+ALL: Final = -1
 
 
 class TopicView(StageView):
-    """Shows the selected topic, or the oldest one."""
+    """Shows the topic on which the actions work, at first its first partition."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS, Part.RATES)
 
-    def __init__(self, cluster: ClusterModel, selection: Selection, registry: ActionRegistry, parent: QWidget | None = None) -> None:
-        super().__init__(parent)
-        self._cluster = cluster
-        self._selection = selection
-        self._name = self._selected_name = ""
-
-        self._tail = segment_button(tr("Tail"), tr("Records behind the leader's log end"))
-        self._whole = segment_button(tr("Whole log"), tr("Offsets from the beginning of the log"))
-        self._only_segments = segment_button(tr("Segments"))
-        self._only_segments.toggled.connect(self._arrange)
-        self._tail.setChecked(True)
-        scales = QButtonGroup(self)
-        scales.addButton(self._tail)
-        scales.addButton(self._whole)
-        scales.addButton(self._only_segments)
-        head = hbox(self._tail, self._whole, self._only_segments, STRETCH, margins=(DOCK_PADDING, 8, DOCK_PADDING, 4), spacing=8)
-
-        self._bars = ReplicaBars()
-        self._bars.selected.connect(selection.select)
-        self._bars.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
-        self._bars.customContextMenuRequested.connect(self._menu)
-        self._tail.toggled.connect(lambda on: self._bars.set_scale(Scale.TAIL if on else Scale.WHOLE))
-        scroll = scroll_area(self._bars, tr("Partitions"))
-        scroll.setProperty("role", "stage")
-        self._bars.setProperty("role", "stage")
-        legend = ElidedLabel(
-            tr("line across: high watermark · E: eligible to lead · L: last leader · + −: being added or removed")
-            + " · "
-            + tr("T: held back by a transaction"),
-            "small",
-        )
-        legend.setContentsMargins(DOCK_PADDING, 4, DOCK_PADDING, 8)
-
-        page = QWidget()
-        column = vbox(head, on=page, margins=0, spacing=0)
-        self._bars_pane = bars = QWidget()
-        vbox((scroll, 1), legend, on=bars, margins=0, spacing=0)
-        self._segments = SegmentsPanel()
-        split = QSplitter(Qt.Orientation.Vertical)
-        split.addWidget(bars)
-        split.addWidget(self._segments)
-        split.setStretchFactor(0, 1)
-        split.setStretchFactor(1, 1)
-        split.setSizes([300, 260])
-        column.addWidget(split, 1)
-        set_background(page, "stage")
-        self._page = page
-        self._empty = EmptyState(tr("Partitions appear here with their leader, in-sync replicas and offsets."), registry["topic.create"])
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self.topic_name = ""
+        """Empty while there is no topic."""
+        self._number = 0  # of the partition on show, or ALL
+        self.chooser = Chooser(tr("Partition"))
+        self.chooser.setMinimumWidth(132)
+        self.panel = LogPanel(context, self._scene, self.chooser)
+        self.picture = self.exported_picture = self.panel.picture
+        self.segments = SegmentsPanel(context)
+        self._page = QWidget()
+        margins = (DOCK_PADDING, 10, DOCK_PADDING, 6)
+        vbox(*above_picture(context, "log.above"), (self.panel, 100), (self.segments, 1), on=self._page, margins=margins, spacing=8)
+        set_background(self._page, "stage")
+        sentence = tr("Partitions appear here with their leader, in-sync replicas and offsets.")
+        self._empty = EmptyState(sentence, context.registry["topic.create"])
         self._stack = QStackedLayout(self)
         self._stack.addWidget(self._page)
         self._stack.addWidget(self._empty)
-        selection.changed.connect(self.follow)
+        self.chooser.activated.connect(lambda index: self.go_to(index - 1, None))
+        self.picture.activated.connect(self._open)
+        context.selection.changed.connect(self._follow)
+        self._follow(context.selection.latest(*TOPIC_KINDS))
         self.refresh()
-
-    @property
-    def topic_name(self) -> str:
-        """The topic on show, empty when there is none."""
-        return self._name
-
-    @property
-    def bars(self) -> ReplicaBars:
-        """The replicas as bars."""
-        return self._bars
-
-    @property
-    def segments(self) -> SegmentsPanel:
-        """The segments of the selected partition, or of the first."""
-        return self._segments
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        self._arrange()
-        super().resizeEvent(event)
-
-    def _arrange(self) -> None:
-        # Kafka's protocol has no request that lists segments.
-        has_segments, is_alone = self._cluster.attachment is None, self._only_segments.isChecked()
-        self._only_segments.setVisible(has_segments)
-        self._bars_pane.setVisible(not is_alone)
-        self._segments.setVisible(has_segments and (is_alone or self.height() >= BOTH_FROM))
-
-    def set_theme(self, theme: Theme) -> None:
-        """Apply a theme."""
-        self._bars.set_theme(theme)
-        self._segments.set_theme(theme)
 
     def refresh(self) -> None:
         """Show the present state of the topic."""
         super().refresh()
-        # The same rule as WindowContext.topic, on which the actions work.
-        is_there = self._selected_name in self._cluster.topics
-        self._name = self._selected_name if is_there else next((topic.name for topic in self._cluster.sorted_topics), "")
-        topic = self._cluster.topics.get(self._name)
+        self._take_topic()
+        topic, shown = self._context.cluster.topics.get(self.topic_name), self._partition()
         self._stack.setCurrentWidget(self._empty if topic is None else self._page)
-        self._bars.set_topic(topic)
-        self._show_segments(topic)
+        words = tr("Partition {number}")
+        names = [tr("All partitions"), *(words.format(number=number) for number in range(len(topic.partitions) if topic else 0))]
+        self.chooser.offer(names, names[0] if shown is None else words.format(number=shown.partition))
+        self.picture.refresh()
+        lane = self.picture.current
+        self.segments.show_partition(None if lane is None else self._context.cluster.partition(*lane.lane.partition))
 
-    def _show_segments(self, topic: Topic | None) -> None:
-        shown: Partition | None = None
-        if topic is not None:
-            link = self._selection.link
-            if link is not None and link.topic_partition is not None and link.name == topic.name:
-                shown = topic.partitions.get(link.topic_partition.partition)
-            if shown is None:
-                shown = next(iter(topic.sorted_partitions), None)
-        self._segments.show_partition(shown, topic.colour if topic is not None else 0, self._cluster.now_ms)
+    def go_to(self, partition: int, offsets: range | None) -> None:
+        """Show the replicas of a partition, or all partitions; zoomed to some offsets if they are given."""
+        self._take_topic()
+        self._number, selection = partition, self._context.selection
+        if selection.link is not None and selection.link.topic_partition is not None:
+            selection.select(Link.topic(self.topic_name) if partition == ALL else Link.of_partition(self.topic_name, partition))
+        self.refresh()
+        if offsets is not None and (shown := self._partition()) is not None:
+            self.picture.show_offsets(shown.topic_partition, offsets)
 
-    def follow(self, link: Link | None) -> None:
-        """Show the topic of a link, if it has one."""
-        self._bars.set_selected(link)
-        if link is not None and link.kind in (LinkKind.TOPIC, LinkKind.PARTITION, LinkKind.REPLICA) and link.name != self._selected_name:
-            self._name = self._selected_name = link.name
+    def _take_topic(self) -> None:
+        if (name := self._context.topic) != self.topic_name:
+            self.topic_name, self._number = name, 0
+
+    def _partition(self) -> Partition | None:
+        return self._context.cluster.partition(self.topic_name, self._number)
+
+    def _scene(self) -> Scene:
+        cluster = self._context.cluster
+        if (partition := self._partition()) is not None:
+            return replica_scene(cluster, partition)
+        return topic_scene(cluster, cluster.topics[self.topic_name]) if self.topic_name in cluster.topics else Scene()
+
+    def _follow(self, link: Link | None) -> None:
+        if link is not None and link.kind in TOPIC_KINDS:
+            self._take_topic()
+            if link.topic_partition is not None and self._number != ALL:
+                self._number = link.partition
             self._refresh_when_seen()
-        elif self.isVisible():
-            self._show_segments(self._cluster.topics.get(self._name))
 
-    def _menu(self, position: QPoint) -> None:
-        partition = self._bars.partition_at(position.y())
-        if partition is not None:
-            self.context_requested.emit(partition.link, self._bars.mapToGlobal(position))
+    def _open(self, link: Link) -> None:
+        self.go_to(link.partition, None)

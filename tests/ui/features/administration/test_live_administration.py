@@ -20,7 +20,6 @@ from kafkalab.engine.record.batch import Record
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
 from kafkalab.ui.features.topics.move_dialogs import MoveDialog, PlanDialog, ThrottleDialog
 from kafkalab.ui.features.topics.partition_dialogs import AddPartitionsDialog, DeleteRecordsDialog
-from kafkalab.ui.features.topics.replica_bars import tail_span
 from kafkalab.ui.model.groups import group_words
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
@@ -154,10 +153,6 @@ def test_actions_work_on_the_topic_shown_after_it_was_created_again(live: LiveWi
     live.wait(lambda: tab.topic_name == live.context.topic != "again")
     live.lab.create_topic("again", 1, 1)
     live.wait(lambda: "again" in live.context.cluster.topics and tab.topic_name == live.context.topic)
-
-
-def test_the_tail_axis_fits_a_short_log(live: LiveWindow) -> None:
-    live.wait(lambda: (topic := live.context.cluster.topics.get("orders")) and tail_span(topic.sorted_partitions) == 50)
 
 
 def test_a_typed_reset_does_not_pass_to_other_topics_or_groups(live: LiveWindow) -> None:

@@ -1,0 +1,49 @@
+"""What the inspector shows of a record that was chosen in the Log picture. No Qt."""
+
+from __future__ import annotations
+
+from kafkalab.engine.log.cells import Cell, Cells
+from kafkalab.records.times import format_time
+from kafkalab.ui.itemmodels.inspected import Fact
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.picture.lanes import KIND_TONES, KIND_WORDS, Lane, text_of
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import format_bytes, format_offset
+
+
+def cell_at(cells: Cells | None, offset: int) -> Cell | None:
+    """The record at an offset, if it was read."""
+    return None if cells is None else next((cell for cell in cells.cells if cell.offset == offset), None)
+
+
+def record_facts(lane: Lane, offset: int, cells: Cells | None) -> list[Fact]:
+    """What the levels say of an offset, and its record if ``cells`` has it."""
+    cell, segment = cell_at(cells, offset), lane.segment_at(offset)
+    kind = lane.kind_at(offset, cell, is_read=cells is not None and cells.first_offset <= offset < cells.end_offset)
+    state = tr("no longer in this log") if kind is None else tr(KIND_WORDS[kind])
+    facts = [
+        Fact(tr("state"), state, Tone.TEXT if kind is None else KIND_TONES.get(kind, Tone.TEXT), prose=True),
+        Fact(tr("broker"), format_offset(lane.node_id)),
+    ]
+    if segment is not None:
+        facts.append(Fact(tr("segment"), f"{format_offset(segment.base_offset)} · {format_bytes(segment.size_bytes)}"))
+    if cell is None:
+        return facts
+    if cell.is_marker:
+        ending = tr("commits a transaction") if cell.standing == "commit" else tr("aborts a transaction")
+        facts.append(Fact(tr("marker"), ending, prose=True))
+    else:
+        facts += [_content(tr("key"), cell.key, cell.key_bytes), _content(tr("value"), cell.value, cell.value_bytes)]
+    if cell.replaced_by >= 0:
+        facts.append(Fact(tr("replaced by"), format_offset(cell.replaced_by), action=NoticeAction(tr("Show"), "replacement", lane.link)))
+    facts += [Fact(tr("timestamp"), format_time(cell.timestamp)), Fact(tr("leader epoch"), format_offset(cell.leader_epoch))]
+    if cell.producer_id >= 0:
+        facts += [Fact(tr("producer id"), str(cell.producer_id)), Fact(tr("sequence"), format_offset(cell.sequence))]
+    return facts
+
+
+def _content(name: str, data: bytes | None, size: int) -> Fact:
+    if data is None:
+        return Fact(name, "null", Tone.MUTED)
+    return Fact(name, text_of(data) + (f"… ({format_bytes(size)})" if size > len(data) else ""), prose=True)

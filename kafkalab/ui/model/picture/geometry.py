@@ -1,0 +1,89 @@
+"""From offsets to pixels and back, and room for labels.
+
+Offsets reach 2⁶³, and a float holds integers only up to 2⁵³. So an offset becomes a float only as a distance from the first one on show.
+"""
+
+from __future__ import annotations
+
+from fractions import Fraction
+from math import ceil, floor
+from typing import Final, NamedTuple
+
+CELL_WIDTH_MIN: Final = 18
+"""In pixels. Records that get less are drawn as bars."""
+LABEL_GAP: Final = 10
+
+
+def round_up(value: int) -> int:
+    """The next of 1, 2, 5 × 10ⁿ."""
+    power: int = 10 ** (len(str(max(value, 1))) - 1)
+    return next(step * power for step in (1, 2, 5, 10) if step * power >= value)
+
+
+class Axis(NamedTuple):
+    """``span`` offsets from ``first`` on, drawn on ``width`` pixels from ``left`` on."""
+
+    first: int
+    span: int
+    left: float
+    width: float
+
+    @property
+    def end(self) -> int:
+        """The first offset that is not on show."""
+        return self.first + self.span
+
+    @property
+    def right(self) -> float:
+        """Where the axis ends."""
+        return self.left + self.width
+
+    @property
+    def step(self) -> float:
+        """Pixels per offset."""
+        return self.width / self.span
+
+    @property
+    def has_cells(self) -> bool:
+        """Whether there is room to draw each record."""
+        return self.step >= CELL_WIDTH_MIN
+
+    def shifted(self, pixels: float) -> Axis:
+        """Drawn further right, with as many earlier offsets as fill the room. It reaches beyond both of its ends."""
+        more = ceil(pixels / self.step)
+        return Axis(self.first - more, self.span + more, self.left + pixels - more * self.step, self.width + more * self.step)
+
+    def x_of(self, offset: int) -> float:
+        """The left edge of an offset; the nearer end of the axis for one that is not on show."""
+        return self.left + min(max(offset - self.first, 0), self.span) * self.width / self.span
+
+    def share_at(self, x: float) -> Fraction:
+        """How far along the axis a pixel is: at least 0, and less than 1."""
+        return Fraction(min(max(x - self.left, 0.0), self.width - 0.01)) / Fraction(self.width)
+
+    def offset_at(self, x: float) -> int:
+        """The offset that is drawn at a pixel."""
+        return self.first + floor(self.share_at(x) * self.span)
+
+    def ticks(self, label_width: float) -> range:
+        """Round offsets whose labels do not touch."""
+        step = round_up(ceil(self.span * Fraction(label_width + LABEL_GAP) / Fraction(self.width)))
+        return range(-(-self.first // step) * step, self.end, step)
+
+
+class LabelRows:
+    """Gives out room in rows of text between two edges, to the labels that ask first."""
+
+    def __init__(self, left: float, right: float, rows: int = 1) -> None:
+        self._left, self._right = left, right
+        self._taken: list[list[tuple[float, float]]] = [[] for _ in range(rows)]
+
+    def take(self, width: float, *lefts: float) -> tuple[float, int] | None:
+        """The first of the wanted left edges that is free in the highest row that has one, and that row."""
+        for row, taken in enumerate(self._taken):
+            for left in lefts:
+                is_inside = self._left <= left and left + width <= self._right
+                if is_inside and all(left + width + LABEL_GAP <= begin or end + LABEL_GAP <= left for begin, end in taken):
+                    taken.append((left, left + width))
+                    return left, row
+        return None

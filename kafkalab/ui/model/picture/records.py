@@ -1,0 +1,123 @@
+"""What the records of one replica are: committed or not, in a transaction, doomed, lost or doubled."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import pairwise
+
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.divergence import diverges_at
+from kafkalab.ui.model.entities import Partition, Replica
+from kafkalab.ui.model.picture.lanes import KIND_WORDS, Epoch, Kind, Lane, Span
+from kafkalab.ui.model.states import ReplicaRole
+from kafkalab.ui.theme.formats import format_clock_second, short_name
+
+
+def main_replica(partition: Partition) -> Replica | None:
+    """The leader's replica; without a leader, the longest."""
+    return partition.leader_replica or max(partition.replicas.values(), key=lambda one: one.log_end_offset, default=None)
+
+
+def log_of(replica: Replica | None) -> range:
+    """The offsets in a replica's files. The oldest segment may begin before the log start offset."""
+    # An attached cluster may tell only the high watermark.
+    if replica is None or (end := max(replica.log_end_offset, replica.high_watermark)) < 0:
+        return range(0)
+    start = max(0, replica.log_start_offset)
+    return range(min(start, replica.segment_list[0].base_offset if replica.segment_list else start, end), end)
+
+
+def epochs_of(replica: Replica) -> list[Epoch]:
+    """The leader epochs of which a replica has records."""
+    starts = [*replica.outline.epochs, (-1, replica.log_end_offset)]
+    return [Epoch(first, end, number) for (number, first), (_, end) in pairwise(starts) if first < end]
+
+
+def fill_lane(lane: Lane, cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> None:
+    """Give a lane the records of a replica, as far as ``lane.log`` reaches.
+
+    :param is_alone: the other replicas have no lanes, so this one also shows what they have lost.
+    """
+    lane.segments, lane.diverges_at = replica.segment_list, diverges_at(partition, replica)
+    lane.holes, lane.holes_from = replica.outline.holes, replica.outline.holes_from
+    is_main = replica is main_replica(partition)
+    lane.omitted = _omitted_words(replica)
+    spans = [
+        *([Span(lane.log.start, lane.segments[0].base_offset, Kind.COMMITTED, lane.omitted)] if lane.omitted and is_main else []),
+        *_replication(partition, replica, lane),
+        *_transactions(cluster, replica, has_notes=is_main),
+        *_doubled(cluster, lane, has_notes=is_main),
+        *_doomed(replica, lane.diverges_at),
+        *_lost(cluster, partition, replica, is_alone=is_alone),
+    ]
+    start, end = lane.log.start, lane.log.stop
+    clipped = (
+        one if one.is_gone or start <= one.first <= one.end <= end else one._replace(first=max(one.first, start), end=min(one.end, end))
+        for one in spans
+    )
+    lane.spans += (one for one in clipped if max(one.first, start) < one.end)
+
+
+def _omitted_words(replica: Replica) -> str:
+    count = replica.segments - len(replica.segment_list)
+    # The count is reported sooner than the list, so it alone would also tell of a segment that has just been rolled.
+    if count <= 0 or not replica.segment_list or replica.segment_list[0].base_offset <= replica.log_start_offset:
+        return ""
+    return trn("{n} older segment, drawn without its details", "{n} older segments, drawn without their details", count)
+
+
+def _replication(partition: Partition, replica: Replica, lane: Lane) -> Iterator[Span]:
+    start, end = replica.log_start_offset, lane.log.stop if lane.diverges_at < 0 else lane.diverges_at
+    yield Span(lane.log.start, start, Kind.DELETED)
+    if replica.role is ReplicaRole.OFFLINE:
+        yield Span(start, end, Kind.OFFLINE)
+    else:
+        committed = min(max(start, partition.high_watermark), end)
+        yield Span(start, committed, Kind.COMMITTED)
+        yield Span(committed, end, Kind.UNREPLICATED)
+
+
+def _transactions(cluster: ClusterModel, replica: Replica, *, has_notes: bool) -> Iterator[Span]:
+    aborted, opened = (tr(KIND_WORDS[kind]) if has_notes else "" for kind in (Kind.ABORTED, Kind.OPEN))
+    for one in replica.outline.transactions:
+        if one.is_aborted:
+            yield Span(one.first_offset, one.end_offset, Kind.ABORTED, aborted)
+            continue
+        names = (name for name, known in cluster.transactions.items() if has_notes and known.producer_id == one.producer_id)
+        note = next((tr("open transaction {name}").format(name=short_name(name)) for name in names), opened)
+        yield Span(one.first_offset, one.end_offset, Kind.OPEN, note)
+
+
+def _doubled(cluster: ClusterModel, lane: Lane, *, has_notes: bool) -> Iterator[Span]:
+    for entry in cluster.ledger.duplicated(*lane.partition):
+        note = trn("{n} record was written twice", "{n} records were written twice", entry.records) if has_notes else ""
+        yield Span(entry.start_offset, entry.end_offset, Kind.DOUBLED, note)
+
+
+def _doomed(replica: Replica, first: int) -> Iterator[Span]:
+    if first >= 0:
+        note = trn("diverges: {n} record will be truncated", "diverges: {n} records will be truncated", replica.log_end_offset - first)
+        yield Span(first, replica.log_end_offset, Kind.DOOMED, note)
+    if (cut := replica.outline.truncation) is not None:
+        count, time = cut.end_offset - cut.first_offset, format_clock_second(cut.at_ms)
+        note = trn("{n} record was truncated at {time}", "{n} records were truncated at {time}", count, time=time)
+        yield Span(cut.first_offset, cut.end_offset, Kind.DOOMED, note, is_gone=True)
+
+
+def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[Span]:
+    """Offsets are used again after a truncation, so only the leader epoch tells whether a replica still has lost records."""
+    entries = cluster.ledger.lost(*partition.topic_partition)
+    epochs = {epoch.number: epoch for epoch in epochs_of(replica)} if entries else {}
+    for entry in entries:
+        first, end, epoch = entry.start_offset, entry.end_offset, epochs.get(entry.step.leader_epoch)
+        keeper = partition.replicas.get(entry.step.node_id) or main_replica(partition)
+        if epoch is not None and epoch.first < end and first < epoch.end:
+            count = min(entry.records, min(end, epoch.end) - first)
+            note = trn("{n} acknowledged record that the leader lacks", "{n} acknowledged records that the leader lacks", count)
+            yield Span(first, min(end, epoch.end), Kind.LOST, note)
+        elif is_alone or replica is keeper:
+            note = trn("{n} acknowledged record was lost", "{n} acknowledged records were lost", entry.records)
+            if (cut := replica.outline.truncation) is not None and cut.first_offset <= first < cut.end_offset:
+                note += " · " + tr("truncated at {time}").format(time=format_clock_second(cut.at_ms))
+            yield Span(first, end, Kind.LOST, note, is_gone=True)

@@ -1,0 +1,182 @@
+"""The scenes of the Log picture: the replicas of a partition, the partitions of a topic, and the position of a group."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+from typing import Final
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Replica, Topic
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.offsets import sampled_position
+from kafkalab.ui.model.picture.lanes import Kind, Lane, Mark, Scene, Span
+from kafkalab.ui.model.picture.records import epochs_of, fill_lane, log_of, main_replica
+from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate, short_name
+
+TAIL_S: Final = 5
+"""The tail has at least the records of so many seconds: faster cells could not be read."""
+
+
+def replica_scene(cluster: ClusterModel, partition: Partition) -> Scene:
+    """A lane for each replica of a partition, by broker id."""
+    lanes = [_replica_lane(cluster, partition, replica) for _, replica in sorted(partition.replicas.items())]
+    logs = [lane.log for lane in lanes if lane.log.stop]
+    end = max([0, *(log.stop for log in logs), *(span.end for lane in lanes for span in lane.spans if span.is_gone)])
+    log = range(min((log.start for log in logs), default=0), end)
+    forks = [end - lane.diverges_at for lane in lanes if lane.diverges_at >= 0]
+    tp, main = partition.topic_partition, main_replica(partition)
+    flags = [
+        _flag(group, place.committed)
+        for _, group in sorted(cluster.groups.items())
+        if (place := group.partitions.get(tp)) is not None and place.committed >= 0
+    ]
+    return Scene(
+        partition.link,
+        {tp: log},
+        max([_tail(partition, end), *forks]),
+        [partial(lanes.__getitem__, row) for row in range(len(lanes))],
+        is_one_partition=True,
+        epochs=() if main is None else epochs_of(main),
+        marks=[*_offset_marks(partition, partition.high_watermark), *flags],
+    )
+
+
+def topic_scene(cluster: ClusterModel, topic: Topic) -> Scene:
+    """A lane for the leader of each partition of a topic."""
+    partitions = topic.sorted_partitions
+    logs = {one.topic_partition: log_of(main_replica(one)) for one in partitions}
+    tail = max((_tail(one, one.log_end_offset) for one in partitions), default=0)
+    return Scene(topic.link, logs, tail, [partial(_partition_lane, cluster, one) for one in partitions])
+
+
+def group_scene(cluster: ClusterModel, group: Group) -> Scene:
+    """A lane for each partition that a group reads."""
+    places = [(place, partition) for tp, place in sorted(group.partitions.items()) if (partition := cluster.partition(*tp)) is not None]
+    logs = {partition.topic_partition: _readable(place, partition) for place, partition in places}
+    tail = max((max(place.lag, int(partition.records.rate * TAIL_S)) for place, partition in places), default=0)
+    return Scene(group.link, logs, tail, [partial(_position_lane, cluster, group, *one) for one in places])
+
+
+def _tail(partition: Partition, end: int) -> int:
+    """How far back from ``end`` the high watermark and all log ends are."""
+    offsets = (partition.high_watermark, *(one.log_end_offset for one in partition.replicas.values()))
+    return max([int(partition.records.rate * TAIL_S), *(end - offset for offset in offsets if offset >= 0)])
+
+
+# --- lanes -----------------------------------------------------------------------------------------
+
+
+def _lane(cluster: ClusterModel, partition: Partition, replica: Replica | None, log: range, *, is_alone: bool = True) -> Lane:
+    tp, topic = partition.topic_partition, cluster.topics.get(partition.topic)
+    lane = Lane(partition.link, tp, -1 if replica is None else replica.node_id, str(tp), tip=describe_partition(partition), log=log)
+    # The scene of a hidden picture can outlive its topic.
+    lane.colour = -1 if topic is None else topic.colour
+    if replica is not None:
+        fill_lane(lane, cluster, partition, replica, is_alone=is_alone)
+    return lane
+
+
+def _replica_lane(cluster: ClusterModel, partition: Partition, replica: Replica) -> Lane:
+    """The lane of one replica among those of its partition."""
+    lane = _lane(cluster, partition, replica, log_of(replica), is_alone=False)
+    node_id, sign = replica.node_id, REPLICA_SIGNS[replica.role]
+    lane.link, lane.title = Link.replica(partition.topic, partition.partition, node_id), tr("Broker {id}").format(id=node_id)
+    lane.detail = f"{sign.glyph} {sign.word}"
+    lane.tone = {ReplicaRole.OFFLINE: Tone.ERROR, ReplicaRole.BEHIND: Tone.WARN}.get(replica.role, Tone.MUTED)
+    if node_id in cluster.stale_leaders(partition):
+        lane.detail, lane.tone = tr("cut off, still leads"), Tone.WARN
+    elif node_id in partition.silent:
+        lane.detail, lane.tone = "▲ " + tr("not answering"), Tone.WARN
+    elif replica.role is ReplicaRole.LEADER:
+        lane.detail = f"{sign.glyph} " + tr("leader, epoch {epoch}").format(epoch=partition.leader_epoch)
+    elif replica.role is ReplicaRole.BEHIND and replica.lag > 0:
+        lane.detail = f"{sign.glyph} " + tr("{count} behind").format(count=format_count(replica.lag))
+    duties = {"+": tr("being added"), "−": tr("being removed"), "E": tr("eligible to lead"), "L": tr("last leader")}
+    lane.figures = duties.get(partition.tag_of(node_id)) or tr("log end {offset}").format(offset=format_offset(replica.log_end_offset))
+    return lane
+
+
+def _partition_lane(cluster: ClusterModel, partition: Partition) -> Lane:
+    main = main_replica(partition)
+    lane = _lane(cluster, partition, main, log_of(main))
+    lane.detail = tr("leader {leader} · in sync {ids}").format(leader=partition.serving_leader, ids=_ids(partition.isr))
+    if partition.is_leaderless:
+        lane.detail, lane.tone = f"{cluster.no_leader.glyph} {cluster.no_leader.word}", cluster.no_leader.tone
+    elif partition.is_under_replicated or partition.silent:
+        lane.detail, lane.tone = f"▲ {lane.detail}", Tone.WARN
+    size = [format_bytes(main.size_bytes)] if main is not None and main.size_bytes >= 0 else []
+    lane.figures = " · ".join([*_anomalies(partition), format_rate(partition.records.rate), *size])
+    lane.marks += _offset_marks(partition, partition.high_watermark)
+    for one in partition.replicas.values():
+        if one.role in (ReplicaRole.BEHIND, ReplicaRole.OFFLINE) and one.log_end_offset >= 0:
+            lane.marks.append(Mark(one.log_end_offset, _replica_words(one), Tone.WARN, is_urgent=True))
+    return lane
+
+
+def _readable(place: GroupPartition, partition: Partition) -> range:
+    end = max(0, sampled_position(place, partition)[1])
+    return range(min(max(0, partition.log_start_offset), end), end)
+
+
+def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition) -> Lane:
+    """The lane of a partition that a group reads. It ends where the lag that the window shows elsewhere ends."""
+    log, committed = _readable(place, partition), sampled_position(place, partition)[0]
+    lane = _lane(cluster, partition, main_replica(partition), log)
+    lane.detail = next((one.instance_id or one.client_id for one in group.members if one.member_id == place.member_id), "")
+    if committed >= 0:
+        lane.marks.append(_flag(group, committed))
+        if log.start < (read := min(committed, log.stop)):
+            lane.spans.append(Span(log.start, read, Kind.READ))
+    lane.marks += _offset_marks(partition, log.stop)
+    return lane
+
+
+# --- marks and words -------------------------------------------------------------------------------
+
+
+def _flag(group: Group, offset: int) -> Mark:
+    words = tr("{group} reads next: {offset}").format(group=short_name(group.group_id), offset=format_offset(offset))
+    return Mark(offset, words, Tone.TEXT, is_urgent=True, is_flag=True)
+
+
+def _offset_marks(partition: Partition, high_watermark: int) -> Iterator[Mark]:
+    stable, start = partition.last_stable_offset, partition.log_start_offset
+    if high_watermark >= 0:
+        yield Mark(high_watermark, tr("high watermark {offset}").format(offset=format_offset(high_watermark)), Tone.ACCENT)
+    if partition.open_producer_id >= 0 and stable < high_watermark:
+        yield Mark(stable, tr("last stable offset {offset}").format(offset=format_offset(stable)), Tone.WARN, partition.is_held_long)
+    if start > 0:
+        yield Mark(start, tr("log start {offset}").format(offset=format_offset(start)), Tone.MUTED)
+
+
+def _anomalies(partition: Partition) -> Iterator[str]:
+    """Members of the ISR that do not answer, eligible replicas, reassignments."""
+    if partition.silent:
+        yield tr("not answering: {ids}").format(ids=_ids(partition.silent))
+    if partition.elr:
+        yield tr("eligible to lead {brokers}").format(brokers=_ids(partition.elr))
+    if partition.last_known_elr:
+        yield tr("last leader {ids}").format(ids=_ids(partition.last_known_elr))
+    if partition.is_moving:
+        moves = [f"{sign}{node_id}" for sign, ids in (("+", partition.adding), ("−", partition.removing)) for node_id in ids]
+        yield tr("moving: {ids}").format(ids=" ".join(moves))
+
+
+def _ids(node_ids: Sequence[int]) -> str:
+    return ", ".join(map(str, sorted(node_ids))) or tr("none")
+
+
+def _replica_words(replica: Replica) -> str:
+    role, offset = REPLICA_SIGNS[replica.role].word, format_offset(replica.log_end_offset)
+    return tr("broker {id} {role} at {offset}").format(id=replica.node_id, role=role, offset=offset)
+
+
+def describe_partition(partition: Partition) -> str:
+    """A partition with its replicas in words."""
+    leader = partition.serving_leader
+    led = tr("leader {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch) if leader >= 0 else tr("no leader")
+    head = ", ".join([led, tr("in sync {brokers}").format(brokers=_ids(partition.isr)), *_anomalies(partition)])
+    return "\n".join([f"{partition.topic_partition}: {head}", *map(_replica_words, partition.replicas.values())])

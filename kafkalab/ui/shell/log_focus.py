@@ -1,0 +1,21 @@
+"""What other features may ask of a topic's Log tab, without loading it."""
+
+from __future__ import annotations
+
+from typing import Protocol, cast
+
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import TOPIC
+
+
+class LogPage(Protocol):
+    def go_to(self, partition: int, offsets: range | None) -> None: ...
+
+
+def show_log(context: WindowContext, topic: str, partition: int, offsets: range | None = None) -> None:
+    """Switch to the picture of a partition's replicas, zoomed to some offsets if they are given."""
+    context.selection.select(Link.topic(topic))
+    context.show_page(TOPIC, "partitions")
+    if not context.stage.tab.why_not():
+        cast("LogPage", context.content(TOPIC, "partitions")).go_to(partition, offsets)

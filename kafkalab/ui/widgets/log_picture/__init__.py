@@ -1,0 +1,1 @@
+"""The painting of the Log picture, and its mouse and keyboard."""

@@ -1,0 +1,321 @@
+"""Draws one frame of the Log picture. The work depends on the pixels in sight, not on the length of the logs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import ceil
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
+from PySide6.QtGui import QPainter
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.cells import Cell, Cells
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.picture.geometry import Axis, LabelRows
+from kafkalab.ui.model.picture.lanes import KIND_TONES, KIND_WORDS, RANK, Kind, Lane, Mark, Scene, Span, cell_words, range_words
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_SECONDARY_PX, Theme
+from kafkalab.ui.widgets.log_picture.looks import Look, draw_box, looks_of
+from kafkalab.ui.widgets.painting import CENTRE, colour, draw_name, draw_text, elided, line_rect, pen, rounded, text_width
+
+CELL_HEIGHT: Final = 30
+CELL_GAP: Final = 2
+LINE_HEIGHT: Final = 16
+NOTES_HEIGHT: Final = 27
+AXIS_HEIGHT: Final = 48
+MARK_ROWS: Final = 2
+LEGEND_HEIGHT: Final = 28
+BAR_WIDTH_MIN: Final = 3.0
+"""A few lost records among millions still show."""
+BAR_RADIUS: Final = 1.0
+SEGMENT_WIDTH_MIN: Final = 8.0
+TICKS_APART_MIN: Final = 70
+_ALWAYS_SEEN: Final = frozenset({*KIND_TONES, Kind.UNREPLICATED})
+
+
+class Placed(NamedTuple):
+    """A lane that is in sight."""
+
+    row: int
+    lane: Lane
+    axis: Axis
+    top: float  # of its records
+    cells: dict[int, Cell]  # by offset
+    read: range  # the offsets that ``cells`` covers
+
+    def box(self, first: int, end: int) -> QRectF:
+        """The area of a range of offsets, which has at least the width of a line."""
+        left = self.axis.x_of(first)
+        return QRectF(left, self.top, max(BAR_WIDTH_MIN, self.axis.x_of(end) - left - CELL_GAP * self.axis.has_cells), CELL_HEIGHT)
+
+    def kind_at(self, offset: int) -> Kind | None:
+        """What the record at an offset is."""
+        return self.lane.kind_at(offset, self.cells.get(offset), is_read=offset in self.read)
+
+
+class Label(NamedTuple):
+    """Words about some offsets, to which a click leads."""
+
+    rect: QRectF
+    partition: TopicPartition
+    offsets: range
+    tip: str
+
+
+def placed(row: int, lane: Lane, axis: Axis, top: float, cells: Cells | None) -> Placed:
+    """A lane with the records that were read of it."""
+    if cells is None:
+        return Placed(row, lane, axis, top, {}, range(0))
+    return Placed(row, lane, axis, top, {cell.offset: cell for cell in cells.cells}, range(cells.first_offset, cells.end_offset))
+
+
+def heights(scene: Scene) -> tuple[int, int, int]:
+    """Above the first lane's records, from one lane to the next, and what all that is no lane takes."""
+    if scene.is_one_partition:
+        return AXIS_HEIGHT, CELL_HEIGHT + NOTES_HEIGHT, AXIS_HEIGHT + MARK_ROWS * LINE_HEIGHT + LEGEND_HEIGHT
+    return LINE_HEIGHT + 8, LINE_HEIGHT + CELL_HEIGHT + NOTES_HEIGHT + 2, LEGEND_HEIGHT
+
+
+class Drawing:
+    """One frame. Afterwards ``labels`` has the words that can be clicked."""
+
+    def __init__(self, painter: QPainter, theme: Theme, scene: Scene, area: QRectF, names_width: float) -> None:
+        self._painter, self._theme, self._scene, self._area, self._names_width = painter, theme, scene, area, names_width
+        self._font = ui_font(FONT_SECONDARY_PX)
+        self._legend: dict[Kind, Look] = {}
+        self._has_segment_lines = False
+        self.labels: list[Label] = []
+
+    def draw(self, lanes: Sequence[Placed]) -> None:
+        """Draw the lanes with all that belongs to them."""
+        self._painter.fillRect(self._area, colour(self._theme.panel))
+        for one in lanes:
+            self._draw_cells(one) if one.axis.has_cells else self._draw_bars(one)
+            self._draw_segments(one)
+            self._draw_notes(one)
+            self._draw_marks(one.lane.marks, [one], one.top - LINE_HEIGHT / 2 - 2, 1)
+        if lanes and self._scene.is_one_partition:
+            self._draw_axis(lanes[0].axis)
+            self._draw_marks(self._scene.marks, lanes, lanes[-1].top + CELL_HEIGHT + NOTES_HEIGHT + LINE_HEIGHT / 2 - 2, MARK_ROWS)
+        if lanes and lanes[0].axis.left < self._names_width:
+            # Cells that glide out of sight.
+            self._painter.fillRect(QRectF(0, 0, self._names_width - 2, self._area.height()), colour(self._theme.panel))
+        if lanes and self._scene.is_one_partition:
+            self._write(DOCK_PADDING, AXIS_HEIGHT - 12, tr("offset"), self._theme.muted)
+        for one in lanes:
+            self._draw_names(one)
+        self._draw_legend()
+
+    def _write(self, left: float, middle: float, words: str, tone: str) -> QRectF:
+        rect = line_rect(left, middle, text_width(words, self._font), LINE_HEIGHT)
+        draw_text(self._painter, rect, words, self._font, tone, elide=False)
+        return rect
+
+    def _look(self, lane: Lane, kind: Kind) -> Look:
+        look = looks_of(self._theme, lane.colour)[kind]
+        self._legend.setdefault(kind, look)
+        return look
+
+    def _draw_names(self, one: Placed) -> None:
+        lane, theme, width = one.lane, self._theme, self._names_width - DOCK_PADDING - 8
+        draw_name(self._painter, line_rect(DOCK_PADDING, one.top + 7, width), lane.title, ui_font(semibold=True), theme.text)
+        draw_text(self._painter, line_rect(DOCK_PADDING, one.top + 22, width), lane.detail, self._font, theme.tone(lane.tone))
+        draw_text(self._painter, line_rect(DOCK_PADDING, one.top + 37, width), lane.figures, self._font, theme.muted)
+
+    # --- records -------------------------------------------------------------------------------
+
+    def _draw_cells(self, one: Placed) -> None:
+        lane, axis = one.lane, one.axis
+        for offset in range(max(axis.first, lane.log.start), min(axis.end, lane.log.stop)):
+            if (kind := one.kind_at(offset)) is None:
+                continue
+            look, box, cell = self._look(lane, kind), one.box(offset, offset + 1), one.cells.get(offset)
+            draw_box(self._painter, box, look)
+            lines = [] if self._scene.is_one_partition else [_last_digits(offset, box.width() - 4)]
+            if cell is not None and kind is not Kind.HOLE and box.width() > CELL_HEIGHT:
+                lines.append(cell_words(cell))
+            self._write_in_cell(box, lines, look)
+
+    def _write_in_cell(self, box: QRectF, lines: Sequence[str], look: Look) -> None:
+        painter, font, height = self._painter, mono_font(10), 12
+        top = box.center().y() - len(lines) * height / 2 + (2 if look.sign and len(lines) == 1 else 0)
+        for number, words in enumerate(lines):
+            line = QRectF(box.left() + 2, top + number * height, box.width() - 4, height)
+            draw_name(painter, line, words, font, look.ink, CENTRE)
+            if look.is_struck and number == len(lines) - 1:
+                half, middle = min(text_width(words, font), line.width()) / 2, line.center()
+                painter.drawLine(QLineF(middle.x() - half, middle.y(), middle.x() + half, middle.y()))
+        if look.sign:
+            corner = QRectF(box.right() - 14, box.top() + 1, 12, 10)
+            draw_text(painter, corner, look.sign, mono_font(8, bold=True), look.ink, CENTRE, elide=False)
+
+    def _draw_bars(self, one: Placed) -> None:
+        lane, axis = one.lane, one.axis
+        spans = [span for span in lane.spans if not span.is_gone and span.first < axis.end and axis.first < span.end]
+        spans.sort(key=lambda span: RANK[span.kind])
+        below = [span for span in spans if RANK[span.kind] < RANK[Kind.HOLE]]
+        self._draw_spans(one, below)
+        self._draw_holes(one)
+        self._draw_spans(one, spans[len(below) :])
+        if not self._scene.is_one_partition:
+            # These lanes have no axis that would tell the scale.
+            words = tr("from {offset}").format(offset=format_offset(axis.first))
+            chip = QRectF(axis.left + 4, one.top + 7, text_width(words, self._font) + 10, LINE_HEIGHT)
+            if chip.right() + axis.width / 8 < axis.x_of(lane.log.stop):
+                rounded(self._painter, chip, 3, self._theme.panel, None)
+                self._write(chip.left() + 5, chip.center().y(), words, self._theme.muted)
+
+    def _draw_spans(self, one: Placed, spans: Sequence[Span]) -> None:
+        for span in spans:
+            if span.kind in _ALWAYS_SEEN or (span.end - span.first) * one.axis.step >= 1:
+                draw_box(self._painter, one.box(span.first, span.end), self._look(one.lane, span.kind), BAR_RADIUS)
+
+    def _draw_holes(self, one: Placed) -> None:
+        """Each hole where single offsets can be told apart. Otherwise a segment lacks the share of its height that was removed."""
+        lane, axis = one.lane, one.axis
+        exact_from = max(axis.first, lane.holes_from) if axis.step >= 1 else axis.end
+        boxes = [
+            QRectF(QPointF(axis.x_of(max(first, exact_from)), one.top), QPointF(axis.x_of(end), one.top + CELL_HEIGHT))
+            for first, end in lane.holes_within(exact_from, axis.end)
+            if exact_from < axis.end
+        ]
+        for first, end, share in lane.removed_shares(axis.first, exact_from, ceil(SEGMENT_WIDTH_MIN / axis.step)):
+            left, height = axis.x_of(first), CELL_HEIGHT if share >= 1 else min(CELL_HEIGHT * share, CELL_HEIGHT - 2)
+            boxes.append(QRectF(left, one.top, axis.x_of(min(end, exact_from)) - left, height))
+        if boxes := [box for box in boxes if box.width()]:
+            look = self._look(lane, Kind.HOLE)
+            self._fill(boxes, look.fill)
+            rounded(self._painter, one.box(lane.log.start, lane.log.stop), BAR_RADIUS, None, look.outline)
+
+    def _draw_segments(self, one: Placed) -> None:
+        axis, log = one.axis, one.lane.log
+        segments = one.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step))
+        first = max(axis.first, log.start + 1)
+        if places := [round(axis.x_of(segment.base_offset)) - 2 for segment in segments if first <= segment.base_offset <= log.stop]:
+            self._fill([QRectF(x, one.top, 2, CELL_HEIGHT) for x in places], self._theme.panel)
+            self._draw_segment_lines(places, one.top, CELL_HEIGHT)
+            self._has_segment_lines = True
+
+    def _draw_segment_lines(self, places: Sequence[float], top: float, height: float) -> None:
+        parts = ((top - 3, 1, height + 6), (top - 4, 4, 1), (top + height + 3, 4, 1))
+        self._fill([QRectF(x, *part) for x in places for part in parts], self._theme.muted)
+
+    def _fill(self, boxes: list[QRectF], tone: str) -> None:
+        """Without smoothed edges, which are slow and would let a bar shine through between neighbours."""
+        painter = self._painter
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing, False)
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(colour(tone))
+        painter.drawRects(boxes)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+
+    # --- words ---------------------------------------------------------------------------------
+
+    def _draw_notes(self, one: Placed) -> None:
+        """A bracket with words below the records that need them. Records that are gone are a strip there."""
+        painter, axis, top = self._painter, one.axis, one.top + CELL_HEIGHT + 3
+        room = LabelRows(self._names_width, self._area.right() - 4)
+        for span in sorted((span for span in one.lane.spans if span.note), key=lambda span: (-RANK[span.kind], -span.first)):
+            is_in_sight = span.first < axis.end and axis.first < span.end
+            if span.kind not in KIND_TONES and not (is_in_sight and (span.end - span.first) * axis.step >= 1):
+                continue
+            if not is_in_sight and span.is_gone and span.kind is not Kind.LOST:
+                continue
+            box, words, tone = one.box(span.first, span.end), span.note, self._theme.tone(KIND_TONES.get(span.kind, Tone.MUTED))
+            if not is_in_sight:
+                words = f"◂ {words}" if span.end <= axis.first else f"{words} ▸"
+            elif span.is_gone:
+                strip = QRectF(box.left(), top, box.width(), 6)
+                painter.fillRect(strip, colour(tone, 60))
+                rounded(painter, strip, 1, None, pen(tone, 1.0, (3, 2)))
+            words = elided(words, self._font, axis.width)
+            width = text_width(words, self._font)
+            if (found := room.take(width, min(max(box.left(), self._names_width), axis.right - width), box.right() - width)) is None:
+                continue
+            if is_in_sight and not span.is_gone:
+                painter.setPen(pen(tone))
+                corners = ((box.left() + 0.5, 0), (box.left() + 0.5, 4.5), (box.right() - 0.5, 4.5), (box.right() - 0.5, 0))
+                painter.drawPolyline([QPointF(x, top + y) for x, y in corners])
+            rect, tip = self._write(found[0], top + 14, words, tone), f"{span.note}\n{range_words(span.first, span.end)}"
+            self.labels.append(Label(rect, one.lane.partition, range(span.first, span.end), tip))
+
+    def _draw_marks(self, marks: Sequence[Mark], lanes: Sequence[Placed], middle: float, rows: int) -> None:
+        """Lines through the lanes, with their words in rows whose first is at ``middle``."""
+        axis, partition = lanes[0].axis, lanes[0].lane.partition
+        room = LabelRows(self._names_width - 2, self._area.right() - 4, rows)
+        for mark in marks:
+            is_in_sight, tone = axis.first <= mark.offset <= axis.end, self._theme.tone(mark.tone)
+            if not (is_in_sight or mark.is_urgent):
+                continue
+            words = mark.words if is_in_sight else f"◂ {mark.words}" if mark.offset < axis.first else f"{mark.words} ▸"
+            # A flag stands left of a line at the same offset, and prefers to have its words there too.
+            is_beside = mark.is_flag and any(other.offset == mark.offset and not other.is_flag for other in marks)
+            x, width = round(axis.x_of(mark.offset)) - (5 if is_beside else 2), text_width(words, self._font)
+            sides = (x - width - 5, x + 7) if mark.is_flag else (x + 7, x - width - 5)
+            found = (
+                room.take(width, *sides) if is_in_sight else room.take(width, self._names_width if mark.offset < axis.first else sides[0])
+            )
+            y = middle + (found[1] if found else 0) * LINE_HEIGHT
+            if is_in_sight:
+                self._draw_line(mark, lanes, x, y)
+            if found is not None:
+                rect = self._write(found[0], y, words, tone)
+                self.labels.append(Label(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
+
+    def _draw_line(self, mark: Mark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
+        """The line leaves out the notes, and a replica that has other records at the offset."""
+        ink, last = colour(self._theme.tone(mark.tone)), lanes[-1].top + CELL_HEIGHT
+        is_common = self._scene.is_one_partition
+        for one in () if is_common and mark.is_flag else lanes:
+            if not 0 <= one.lane.diverges_at < mark.offset:
+                self._painter.fillRect(QRectF(x, one.top - 3, 2, CELL_HEIGHT + 6), ink)
+        top, bottom = (last, words_y + 6) if is_common else (words_y - 6, last)
+        for label in self.labels:
+            if label.rect.left() - 3 < x < label.rect.right() + 1 and top < label.rect.center().y() < bottom - LINE_HEIGHT:
+                top = label.rect.bottom()
+        self._painter.fillRect(QRectF(x, top, 2, bottom - top), ink)
+
+    def _draw_axis(self, axis: Axis) -> None:
+        painter, theme, font = self._painter, self._theme, mono_font(10)
+        for epoch in self._scene.epochs:
+            left, right = axis.x_of(epoch.first), axis.x_of(epoch.end) - CELL_GAP
+            if right > left:
+                rounded(painter, QRectF(left, 8, right - left, 17), 3, theme.raised, None)
+                choices = (tr("leader epoch {epoch}").format(epoch=epoch.number), tr("epoch {epoch}").format(epoch=epoch.number))
+                words = next((one for one in (*choices, str(epoch.number)) if text_width(one, self._font) + 10 < right - left), "")
+                self._write(left + 7, 16.5, words, theme.muted)
+        middle, width = AXIS_HEIGHT - 12, text_width(format_offset(axis.end), font)
+        for offset in axis.ticks(width if axis.has_cells else max(width, TICKS_APART_MIN)):
+            x = axis.x_of(offset) + (axis.step / 2 if axis.has_cells else 0)
+            if x + width / 2 < self._area.right():
+                draw_text(painter, line_rect(x - width / 2, middle, width), format_offset(offset), font, theme.muted, CENTRE, elide=False)
+            if not axis.has_cells:
+                painter.fillRect(QRectF(round(x), AXIS_HEIGHT - 5, 1, 3), colour(theme.off))
+
+    def _draw_legend(self) -> None:
+        """Name the kinds that are in sight. Without room for all, the ordinary ones are left out."""
+        entries: list[tuple[Look | None, str]] = [(None, tr("a segment begins"))] if self._has_segment_lines else []
+        entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in Kind if kind in self._legend]
+        widths = [text_width(words, self._font) + 44 for _, words in entries]
+        while sum(widths) > self._area.width() and len(entries) > 1:
+            del entries[0], widths[0]
+        left, middle = max(DOCK_PADDING, min(self._names_width, self._area.width() - sum(widths))), self._area.bottom() - LEGEND_HEIGHT / 2
+        for (look, words), width in zip(entries, widths, strict=True):
+            sample = QRectF(left, middle - 7, 20, 14)
+            if look is None:
+                self._draw_segment_lines([left + 11], middle - 4, 8)
+            else:
+                draw_box(self._painter, sample, look)
+                draw_text(self._painter, sample, look.sign or "—" * look.is_struck, mono_font(8, bold=True), look.ink, CENTRE, elide=False)
+            self._write(left + 26, middle, words, self._theme.muted)
+            left += width
+
+
+def _last_digits(offset: int, width: float) -> str:
+    """An offset, or as many of its last digits as fit."""
+    font, whole = mono_font(10), format_offset(offset)
+    fitting = int(width / text_width("0", font))
+    return whole if len(whole) <= fitting else f"…{str(offset)[1 - fitting :]}" if fitting > 2 else ""

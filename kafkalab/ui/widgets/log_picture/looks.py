@@ -1,0 +1,70 @@
+"""How each kind of records looks. Kinds differ in outline, hatching or sign, and not only in colour."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QRectF, Qt
+from PySide6.QtGui import QBrush, QPainter, QPen
+
+from kafkalab.ui.model.picture.lanes import Kind
+from kafkalab.ui.theme.tokens import RADIUS_FIELD, Theme, ink_on, topic_colour
+from kafkalab.ui.widgets.painting import colour, pen, rounded
+
+TINT: Final = 0.13
+PALE: Final = 0.3
+ROUNDED_FROM: Final = 10
+"""Narrower boxes have no room for round corners and an outline; they are drawn as a solid line."""
+
+
+class Look(NamedTuple):
+    """Colours are ``#rrggbb``."""
+
+    fill: str
+    ink: str
+    outline: QPen | None = None
+    hatching: QBrush | None = None
+    sign: str = ""  # in the corner of a cell
+    is_struck: bool = False  # a line through the text
+
+
+def _tinted(panel: str, tone: str, share: float) -> str:
+    """Opaque, because a kind is drawn over others."""
+    pairs = ((int(panel[at : at + 2], 16), int(tone[at : at + 2], 16)) for at in (1, 3, 5))
+    return "#" + "".join(f"{round(below + (above - below) * share):02x}" for below, above in pairs)
+
+
+@cache
+def looks_of(theme: Theme, topic: int) -> dict[Kind, Look]:
+    """The looks in the colour of a topic."""
+    base = topic_colour(topic, theme)
+    pale, amber, red = _tinted(theme.panel, base, PALE), _tinted(theme.panel, theme.warn, TINT), _tinted(theme.panel, theme.error, TINT)
+
+    def hatched(tone: str, style: Qt.BrushStyle = Qt.BrushStyle.BDiagPattern) -> QBrush:
+        return QBrush(colour(tone, 70), style)
+
+    return {
+        Kind.COMMITTED: Look(base, ink_on(base)),
+        Kind.READ: Look(pale, theme.text),
+        Kind.UNREPLICATED: Look(theme.panel, theme.text, pen(base, 1.5)),
+        Kind.OFFLINE: Look(theme.raised, theme.muted, pen(theme.off, 1.5, (3, 3))),
+        Kind.REPLACED: Look(pale, theme.text, pen(base), is_struck=True),
+        Kind.ABORTED: Look(theme.raised, theme.text, pen(theme.off), hatched(theme.off, Qt.BrushStyle.DiagCrossPattern)),
+        Kind.OPEN: Look(amber, theme.warn, pen(theme.warn, 1.5, (4, 3))),
+        Kind.DOUBLED: Look(red, theme.error, pen(theme.error, 1.5, (7, 2)), sign="×2"),
+        Kind.HOLE: Look(theme.panel, theme.muted, pen(theme.off, 1.0, (1, 3))),
+        Kind.DELETED: Look(theme.raised, theme.muted, None, hatched(theme.muted)),
+        Kind.DOOMED: Look(amber, theme.warn, pen(theme.warn, 1.5), hatched(theme.warn, Qt.BrushStyle.FDiagPattern)),
+        Kind.LOST: Look(red, theme.error, pen(theme.error, 1.5), sign="✕"),
+    }
+
+
+def draw_box(painter: QPainter, box: QRectF, look: Look, radius: float = RADIUS_FIELD) -> None:
+    """Draw a cell, a bar or a sample for the legend."""
+    if box.width() < ROUNDED_FROM:
+        painter.fillRect(box, colour(look.fill) if look.outline is None else look.outline.color())
+        return
+    rounded(painter, box, radius, look.fill, look.outline)
+    if look.hatching is not None:
+        painter.fillRect(box.adjusted(1, 1, -1, -1), look.hatching)

@@ -1,0 +1,86 @@
+"""The strip below the Log picture: the whole log with its segments, and the part that is on show."""
+
+from __future__ import annotations
+
+from math import ceil
+from typing import Final
+
+from PySide6.QtCore import QRectF, Qt
+from PySide6.QtGui import QMouseEvent, QPainter, QPaintEvent
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.picture.geometry import Axis
+from kafkalab.ui.model.picture.lanes import Kind, segment_words
+from kafkalab.ui.theme.fonts import ui_font
+from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.theme.tokens import FONT_SECONDARY_PX
+from kafkalab.ui.widgets.log_picture.drawing import BAR_WIDTH_MIN, SEGMENT_WIDTH_MIN
+from kafkalab.ui.widgets.log_picture.view import LogPicture
+from kafkalab.ui.widgets.painting import colour, draw_text, pen, rounded, text_width
+
+HEIGHT: Final = 22
+FRAME_WIDTH_MIN: Final = 6.0
+
+
+class Overview(QWidget):
+    """Shows the picture's current lane. A click or a drag moves the picture; the picture's keys do the same."""
+
+    def __init__(self, picture: LogPicture) -> None:
+        super().__init__()
+        self._picture = picture
+        picture.redrawn.connect(self.update)
+        self.setFixedHeight(HEIGHT)
+        self.setMinimumWidth(60)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setAccessibleName(tr("The whole log"))
+        self.setToolTip(visible_lines(tr("The whole log with its segments. Click or drag to move the picture.")))
+
+    def _axis(self) -> Axis | None:
+        if (one := self._picture.current) is None:
+            return None
+        log = self._picture.scene.logs[one.lane.partition]
+        return Axis(log.start, max(1, log.stop - log.start), 0.0, self.width())
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        one, axis, theme, font = self._picture.current, self._axis(), self._picture.theme, ui_font(FONT_SECONDARY_PX)
+        if one is None or axis is None:
+            return
+        with Painter(self) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            rounded(painter, QRectF(self.rect()), 3, theme.raised, pen(theme.line))
+            width = max(FRAME_WIDTH_MIN, axis.x_of(one.axis.end) - axis.x_of(one.axis.first))
+            frame = QRectF(min(axis.x_of(one.axis.first), axis.right - width), 0, width, HEIGHT)
+            rounded(painter, frame, 3, theme.selection, None)
+            for segment in one.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step)):
+                left = round(axis.x_of(segment.base_offset))
+                room = QRectF(left + 6, 0, axis.x_of(segment.end_offset) - left - 8, HEIGHT)
+                if left:
+                    painter.fillRect(QRectF(left, 1, 1, HEIGHT - 2), colour(theme.off))
+                if room.width() > HEIGHT:
+                    # The size of the active segment is older than that of the log, which the page shows too.
+                    choices = (tr("active segment") if segment.is_active else segment_words(segment), format_offset(segment.base_offset))
+                    draw_text(painter, room, next((one for one in choices if text_width(one, font) <= room.width()), ""), font, theme.muted)
+            if one.lane.omitted:
+                draw_text(
+                    painter, QRectF(6, 0, axis.x_of(one.lane.segments[0].base_offset) - 8, HEIGHT), one.lane.omitted, font, theme.muted
+                )
+            for span in (span for other in self._picture.lanes if other.lane.partition == one.lane.partition for span in other.lane.spans):
+                if span.kind in (Kind.LOST, Kind.DOUBLED):
+                    width = max(BAR_WIDTH_MIN, axis.x_of(span.end) - axis.x_of(span.first))
+                    painter.fillRect(QRectF(min(axis.x_of(span.first), axis.right - width), HEIGHT - 5, width, 4), colour(theme.error))
+            rounded(painter, frame, 3, None, pen(theme.accent, 1.5))
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        self.mouseMoveEvent(event)
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        one, axis = self._picture.current, self._axis()
+        if one is not None and axis is not None and event.buttons() & Qt.MouseButton.LeftButton:
+            x = event.position().x()
+            # A pixel can stand for millions of offsets, and the last one must still reach the end.
+            middle = axis.end if x >= axis.right - 1 else axis.offset_at(x)
+            self._picture.move_by(middle - one.axis.span // 2 - one.axis.first)

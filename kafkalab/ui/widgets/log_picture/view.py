@@ -1,0 +1,423 @@
+"""The Log picture: lanes of records that move live, and that mouse and keyboard zoom and move."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from fractions import Fraction
+from functools import partial
+from time import perf_counter
+from typing import Final
+
+from PySide6.QtCore import QEasingCurve, QEvent, QPointF, QRectF, QSize, Qt, QVariantAnimation, Signal
+from PySide6.QtGui import QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QResizeEvent, QShowEvent, QWheelEvent
+from PySide6.QtWidgets import QScrollBar, QSizePolicy
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.log.cells import Cells
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.picture.geometry import Axis
+from kafkalab.ui.model.picture.lanes import KIND_WORDS, Scene, Spot, cell_words, segment_words
+from kafkalab.ui.model.picture.viewport import Fit, Viewport
+from kafkalab.ui.theme.formats import format_offset
+from kafkalab.ui.theme.painter import show_tip
+from kafkalab.ui.theme.tokens import RADIUS_FIELD, STROKE_RING
+from kafkalab.ui.widgets.basic import announce
+from kafkalab.ui.widgets.log_picture.drawing import CELL_HEIGHT, Drawing, Label, Placed, heights, placed
+from kafkalab.ui.widgets.painted_view import PaintedView
+from kafkalab.ui.widgets.painting import pen, ring, rounded
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+CELL_WIDTH: Final = 58
+"""A cell of this width has room for a key of eight characters."""
+NAMES_WIDTH: Final = 176
+RIGHT_MARGIN: Final = 16
+DRAG_FROM: Final = 4
+ZOOM_STEP: Final = Fraction(2)
+WHEEL_DOUBLES_AT: Final = 180
+"""In Qt's units, of which a notch has 120."""
+GLIDE_MS: Final = 160
+_PARTS: Final = (Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.RATES, Part.FAULTS, Part.LEDGER)
+"""Offsets of replicas count only for the partitions of the scene."""
+_Key = Qt.Key
+
+
+class LogPicture(PaintedView):
+    """Shows the scene that ``make_scene`` gives. The owner supplies the records' keys, and shows the chosen record."""
+
+    redrawn = Signal()
+    record_chosen = Signal(object)  # Spot
+    record_opened = Signal(object)  # Spot
+
+    def __init__(self, model: ClusterModel, make_scene: Callable[[], Scene]) -> None:
+        super().__init__(model)
+        self._make_scene = make_scene
+        self.scene = Scene()
+        self.viewport = Viewport()
+        self.lanes: list[Placed] = []
+        """Those in sight."""
+        self.chosen: Spot | None = None
+        self.cells: Mapping[tuple[TopicPartition, int], Cells] = {}
+        """By partition and broker."""
+        self._drawn: object = None
+        self._labels: list[Label] = []
+        self._row = 0  # of the lane on which the keys act
+        self._grip: tuple[float, int] | None = None  # where a drag began, and by how many offsets it has moved
+        self._is_dragging = False
+        self._clicked: Spot | None = None
+        self._glide = QVariantAnimation(self, duration=GLIDE_MS, easingCurve=QEasingCurve(QEasingCurve.Type.OutCubic))
+        self._glide.valueChanged.connect(self.invalidate)
+        self.scroll_bar = QScrollBar(Qt.Orientation.Vertical, self)
+        self.scroll_bar.hide()
+        self.scroll_bar.valueChanged.connect(self._place)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
+        self.setAccessibleName(tr("Picture of the log"))
+
+    # --- following the model -------------------------------------------------------------------
+
+    def apply_change(self, change: ChangeSet) -> None:
+        """Redraw if something has changed that a scene can show."""
+        if self.isVisible() and (change.touches(*_PARTS) or not change.partitions.isdisjoint(self.scene.logs)):
+            self._begin_anew() if change.is_jump else self.refresh()
+
+    def _begin_anew(self) -> None:
+        """Show a moment as it is, whatever was on show before."""
+        self.viewport.forget_tail()
+        self.refresh()
+        self._glide.stop()
+
+    def refresh(self) -> None:
+        """Show the present state."""
+        before, self.scene = self.scene, self._make_scene()
+        if self.scene.subject != before.subject:
+            self.viewport, self.chosen, self._row = Viewport(), None, 0
+        if (len(before.lanes), before.is_one_partition) != (len(self.scene.lanes), self.scene.is_one_partition):
+            self.updateGeometry()
+        self.viewport.update(self.scene.logs, self.scene.tail, self._cells_across())
+        _, lane_height, others = heights(self.scene)
+        fitting = max(1, (self.height() - others) // lane_height)
+        self.scroll_bar.setPageStep(fitting)
+        self.scroll_bar.setMaximum(max(0, len(self.scene.lanes) - fitting))
+        self.scroll_bar.setVisible(self.scroll_bar.maximum() > 0)
+        if self.scene.subject != before.subject:
+            self.scroll_bar.setValue(0)
+        self._place()
+
+    def set_cells(self, cells: Mapping[tuple[TopicPartition, int], Cells]) -> None:
+        """Show these records' keys."""
+        self.cells = cells
+        self._place()
+
+    def _names_width(self) -> float:
+        return min(NAMES_WIDTH, self.width() / 4)
+
+    def _axis_width(self) -> float:
+        return max(1.0, self.width() - self._names_width() - RIGHT_MARGIN)
+
+    def _cells_across(self) -> int:
+        return max(1, int(self._axis_width() // CELL_WIDTH))
+
+    def _place(self) -> None:
+        """Make the lanes that are in sight, and redraw if they differ from the last ones."""
+        above, lane_height, _ = heights(self.scene)
+        first, lanes = self.scroll_bar.value(), []
+        for number, make in enumerate(self.scene.lanes[first : first + self.scroll_bar.pageStep()]):
+            lane = make()
+            axis = Axis(self.viewport.first(lane.partition), self.viewport.span, self._names_width(), self._axis_width())
+            lanes.append(placed(first + number, lane, axis, above + number * lane_height, self.cells.get((lane.partition, lane.node_id))))
+        before, self.lanes = self.lanes, lanes
+        self._start_glide(before)
+        # Rates are sampled several times a second, also in an idle cluster.
+        if (drawn := (lanes, self.scene.marks, self.scene.epochs, self.chosen, self._row)) != self._drawn:
+            self._drawn = drawn
+            self.invalidate()
+        self.redrawn.emit()
+
+    def _start_glide(self, before: list[Placed]) -> None:
+        """When new records push the cells of a partition aside, the eye can follow them."""
+        if not (before and self.lanes and self.scene.is_one_partition):
+            return
+        old, new = before[0], self.lanes[0]
+        moved = new.axis.first - old.axis.first
+        if (old.lane.partition, old.axis.span) != (new.lane.partition, new.axis.span) or not 0 <= moved < new.axis.span / 2:
+            self._glide.stop()
+        elif moved and new.axis.has_cells and self.viewport.follows and not (self.reduce_motion or self._is_dragging):
+            distance = moved * new.axis.step + self._glided()
+            self._glide.stop()
+            self._glide.setStartValue(distance)
+            self._glide.setEndValue(0.0)
+            self._glide.start()
+
+    def _glided(self) -> float:
+        """How many pixels the cells are still right of their places."""
+        return float(self._glide.currentValue()) if self._glide.state() is QVariantAnimation.State.Running else 0.0
+
+    def facts(self) -> tuple[list[str], list[list[str]]]:
+        """What each lane shows, in words."""
+        return [tr("Name"), tr("State"), tr("Offsets")], [[lane.title, lane.detail, words] for lane, words in self.scene.facts()]
+
+    # --- moving --------------------------------------------------------------------------------
+
+    @property
+    def current(self) -> Placed | None:
+        """The lane on which the keys act, or else the first in sight."""
+        return next((one for one in self.lanes if one.row == self._row), self.lanes[0] if self.lanes else None)
+
+    def selection_changed(self) -> None:
+        """Bring the lane of a selected partition into sight."""
+        partition = None if self.selection is None or self.scene.is_one_partition else self.selection.topic_partition
+        if partition is not None and (row := self.scene.row_of(partition)) >= 0:
+            self._make_current(row)
+
+    def _make_current(self, row: int) -> None:
+        self._row = row
+        self.scroll_bar.setValue(min(max(self.scroll_bar.value(), row + 1 - self.scroll_bar.pageStep()), row))
+        self._place()
+
+    def zoom(self, factor: Fraction) -> None:
+        """Show ``factor`` times as many offsets, around the chosen record if it is in sight."""
+        lane, at = self.current, None
+        if lane is not None and self.chosen is not None and lane.axis.first <= self.chosen.offset < lane.axis.end:
+            at = Fraction(2 * (self.chosen.offset - lane.axis.first) + 1, 2 * lane.axis.span)
+        self.viewport.zoom(factor, at)
+        self._place()
+
+    def move_by(self, offsets: int) -> None:
+        """Move towards the end, or towards the start if ``offsets`` is negative."""
+        self.viewport.move(offsets)
+        self._place()
+
+    def follow(self, fit: Fit | None) -> None:
+        """Keep the end in sight, with the tail or the whole log. None stays where the picture is."""
+        self.viewport.hold() if fit is None else self.viewport.follow(fit)
+        self._place()
+
+    def show_offsets(self, partition: TopicPartition, offsets: range) -> None:
+        """Zoom to offsets, as cells if they are few."""
+        self.viewport.show(partition, offsets, self._cells_across())
+        self._place()
+
+    def choose(self, spot: Spot | None) -> None:
+        """Mark a record, and hold the picture so that the record stays in sight."""
+        self.chosen = spot
+        if spot is not None:
+            self.viewport.reveal(spot.partition, spot.offset)
+            self.record_chosen.emit(spot)
+        self._place()
+
+    # --- painting ------------------------------------------------------------------------------
+
+    def sizeHint(self) -> QSize:
+        _, lane_height, others = heights(self.scene)
+        return QSize(720, others + lane_height * max(1, len(self.scene.lanes)))
+
+    def minimumSizeHint(self) -> QSize:
+        _, lane_height, others = heights(self.scene)
+        return QSize(320, others + lane_height)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._begin_anew()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        width = self.scroll_bar.sizeHint().width()
+        self.scroll_bar.setGeometry(self.width() - width, 0, width, self.height())
+        if self.lanes:
+            self.viewport.stretch(Fraction(self._axis_width() / self.lanes[0].axis.width))
+        self.refresh()
+        if self.chosen is not None and self.chosen.partition in self.scene.logs:
+            self.viewport.reveal(self.chosen.partition, self.chosen.offset)
+            self._place()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        begun = perf_counter()
+        super().paintEvent(event)
+        self.painted.emit((perf_counter() - begun) * 1000)
+
+    def draw_picture(self, painter: QPainter, ratio: float) -> None:
+        """Draw the lanes."""
+        lanes = self.lanes
+        if distance := self._glided():
+            lanes = [one._replace(axis=one.axis.shifted(distance)) for one in lanes]
+        drawing = Drawing(painter, self.theme, self.scene, QRectF(self.rect()), self._names_width())
+        drawing.draw(lanes)
+        self._labels = drawing.labels
+        for one in self.lanes:
+            area = QRectF(8, one.top - 4, one.axis.left - 16, CELL_HEIGHT + 18)
+            self.regions.add(HitRegion(area, one.lane.link, Shape.TEXT, one.lane.title, partial(str, one.lane.tip)))
+        self.setAccessibleDescription("; ".join(f"{one.lane.title}, {one.lane.detail}, {one.lane.figures}" for one in self.lanes))
+
+    def draw_overlay(self, painter: QPainter) -> None:
+        """Draw the rings, and the way from the chosen record to the one that replaces it."""
+        for one in self.lanes:
+            is_focused = self.hasFocus() and one is self.current and self.chosen is None
+            if (is_focused or one.lane.link == self.selection) and (region := self.regions.of(one.lane.link)) is not None:
+                outline = pen(self.theme.accent, STROKE_RING) if one.lane.link == self.selection else pen(self.theme.muted, 1.0, (2, 2))
+                rounded(painter, region.rect, RADIUS_FIELD, None, outline)
+            if self.chosen is not None and self.chosen[:2] == (one.lane.partition, one.lane.node_id):
+                self._draw_chosen(painter, one, self.chosen.offset)
+
+    def _draw_chosen(self, painter: QPainter, one: Placed, offset: int) -> None:
+        if not one.axis.first <= offset < one.axis.end:
+            return
+        box = one.box(offset, offset + 1)
+        ring(painter, box.adjusted(1, 0, -1, 0), RADIUS_FIELD, self.theme)
+        if (cell := one.cells.get(offset)) is not None and cell.replaced_by >= 0:
+            x, top, bottom = one.box(cell.replaced_by, cell.replaced_by + 1).center().x(), box.bottom() + 3, box.bottom() + 12
+            way = [QPointF(box.center().x(), top), QPointF(box.center().x(), bottom), QPointF(x, bottom)]
+            head = [(0, top), (-4, top + 5), (0, top), (4, top + 5)] if cell.replaced_by < one.axis.end else []
+            painter.setPen(pen(self.theme.accent, 1.5))
+            painter.drawPolyline([*way, *(QPointF(x + aside, y) for aside, y in head)])
+
+    # --- mouse ---------------------------------------------------------------------------------
+
+    def _record_at(self, point: QPointF) -> tuple[Placed, int] | None:
+        for one in self.lanes:
+            if one.top <= point.y() < one.top + CELL_HEIGHT and one.axis.left <= point.x() < one.axis.right:
+                offset = one.axis.offset_at(point.x())
+                return (one, offset) if offset in one.lane.log else None
+        return None
+
+    def _label_at(self, point: QPointF) -> Label | None:
+        return next((label for label in self._labels if label.rect.contains(point)), None)
+
+    def tip_at(self, point: QPointF) -> str:
+        """The words for the record or label at a point; empty if there is none."""
+        if (found := self._record_at(point)) is not None:
+            return _record_words(*found)
+        return "" if (label := self._label_at(point)) is None else label.tip
+
+    def event(self, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent) and (tip := self.tip_at(QPointF(event.pos()))):
+            show_tip(event.globalPos(), tip, self)
+            return True
+        return super().event(event)
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        """Zoom around the pointer, or move with Shift. Where lanes are out of sight the wheel scrolls them, unless Ctrl is held."""
+        turned, sideways, keys = event.angleDelta().y(), event.angleDelta().x(), event.modifiers()
+        if keys & Qt.KeyboardModifier.ShiftModifier or abs(sideways) > abs(turned):
+            delta = sideways or turned
+            self.move_by(max(1, self.viewport.span * abs(delta) // 1200) * (-1 if delta > 0 else 1))
+        elif self.scroll_bar.maximum() and not keys & Qt.KeyboardModifier.ControlModifier:
+            self.scroll_bar.event(event)
+        elif turned and self.lanes:
+            self.viewport.zoom(Fraction(2 ** (-turned / WHEEL_DOUBLES_AT)), self.lanes[0].axis.share_at(event.position().x()))
+            self._place()
+        event.accept()
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Select a lane by its name. Elsewhere a drag or a click begins."""
+        super().mousePressEvent(event)
+        self._clicked = None
+        if event.button() is Qt.MouseButton.LeftButton and event.position().x() >= self._names_width():
+            self._grip, self._is_dragging = (event.position().x(), 0), False
+            if (found := self._record_at(event.position())) is not None:
+                one, offset = found
+                self._row, self._clicked = one.row, Spot(one.lane.partition, one.lane.node_id, offset)
+            event.accept()
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Drag the records."""
+        point = event.position()
+        if self._grip is None or not event.buttons() & Qt.MouseButton.LeftButton:
+            super().mouseMoveEvent(event)
+            is_target = self.regions.at(point) or self._record_at(point) or self._label_at(point)
+            self.setCursor(Qt.CursorShape.PointingHandCursor if is_target else Qt.CursorShape.ArrowCursor)
+            return
+        x, moved = self._grip
+        self._is_dragging |= abs(point.x() - x) >= DRAG_FROM
+        if self._is_dragging:
+            wanted = round(Fraction(x - point.x()) * self.viewport.span / Fraction(self._axis_width()))
+            self._grip = x, wanted
+            self.move_by(wanted - moved)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """A click chooses the record that was pressed, or leads to the offsets of a label."""
+        is_click, self._grip, self._is_dragging = self._grip is not None and not self._is_dragging, None, False
+        if is_click and self._clicked is not None:
+            self.choose(self._clicked)
+        elif is_click and (label := self._label_at(event.position())) is not None:
+            self.show_offsets(label.partition, label.offsets)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Open the record of the first click, which may have moved since to make room for the inspector."""
+        if self._clicked is None:
+            super().mouseDoubleClickEvent(event)
+        else:
+            self._open(self._clicked)
+
+    def _open(self, spot: Spot) -> None:
+        """One step closer: from a bar to the cells, and from a cell to its bytes."""
+        if self.lanes and self.lanes[0].axis.has_cells:
+            self.record_opened.emit(spot)
+        else:
+            self.show_offsets(spot.partition, range(spot.offset, spot.offset + 1))
+
+    # --- keyboard ------------------------------------------------------------------------------
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Arrows choose a record, plus and minus zoom, and the other keys of a list move."""
+        lane, span = self.current, self.viewport.span
+        if lane is None or event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier):
+            event.ignore()
+            return
+        match event.key():
+            case _Key.Key_Plus | _Key.Key_Equal:
+                self.zoom(1 / ZOOM_STEP)
+            case _Key.Key_Minus:
+                self.zoom(ZOOM_STEP)
+            case _Key.Key_0:
+                self.follow(Fit.WHOLE)
+            case _Key.Key_End:
+                self.follow(Fit.TAIL)
+            case _Key.Key_Home:
+                self.move_by(-max(log.stop for log in self.scene.logs.values()))
+            case _Key.Key_PageUp | _Key.Key_PageDown:
+                self.move_by(span if event.key() == _Key.Key_PageDown else -span)
+            case _Key.Key_Left | _Key.Key_Right:
+                step = 1 if lane.axis.has_cells else max(1, span // 50)
+                self._step(lane, step if event.key() == _Key.Key_Right else -step)
+            case _Key.Key_Up | _Key.Key_Down:
+                self._change_lane(lane, 1 if event.key() == _Key.Key_Down else -1)
+            case _Key.Key_Return | _Key.Key_Enter if self.chosen is not None:
+                self._open(self.chosen)
+            case _Key.Key_Space | _Key.Key_Return | _Key.Key_Enter:
+                self.selected.emit(lane.lane.link)
+            case _:
+                event.ignore()
+
+    def focused_region(self) -> HitRegion | None:
+        """The name of the current lane."""
+        return None if (one := self.current) is None else self.regions.of(one.lane.link)
+
+    def _step(self, one: Placed, offsets: int) -> None:
+        """Choose the record so many offsets further; at first the last one in sight."""
+        self._choose_near(one, one.axis.end - 1 if self.chosen is None else self.chosen.offset + offsets)
+
+    def _change_lane(self, before: Placed, rows: int) -> None:
+        self._make_current(min(max(before.row + rows, 0), len(self.scene.lanes) - 1))
+        one = self.current
+        assert one is not None
+        if self.chosen is not None and one.lane.log:
+            self._choose_near(one, self.chosen.offset - before.axis.first + one.axis.first)
+        else:
+            announce(self, "; ".join([one.lane.title, one.lane.detail, *one.lane.facts()]))
+
+    def _choose_near(self, one: Placed, offset: int) -> None:
+        if log := one.lane.log:
+            self._row, offset = one.row, min(max(offset, log.start), log.stop - 1)
+            self.choose(Spot(one.lane.partition, one.lane.node_id, offset))
+            announce(self, _record_words(one, offset))
+
+
+def _record_words(one: Placed, offset: int) -> str:
+    kind, cell, segment = one.kind_at(offset), one.cells.get(offset), one.lane.segment_at(offset)
+    lines = [f"{one.lane.title} · " + tr("offset {offset}").format(offset=format_offset(offset))]
+    lines += [] if cell is None else [cell_words(cell)]
+    lines += [] if kind is None else [tr(KIND_WORDS[kind])]
+    if cell is not None and cell.replaced_by >= 0:
+        lines.append(tr("the next record of its key is at offset {offset}").format(offset=format_offset(cell.replaced_by)))
+    return "\n".join(lines if segment is None else [*lines, segment_words(segment)])

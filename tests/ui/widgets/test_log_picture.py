@@ -1,0 +1,161 @@
+"""The Log picture under mouse and keyboard."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QPointF, Qt, QVariantAnimation
+from PySide6.QtGui import QWheelEvent
+from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
+
+from kafkalab.engine.log.cells import Cells
+from kafkalab.engine.telemetry.levels import SegmentFacts
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.picture.lanes import Spot
+from kafkalab.ui.model.picture.scenes import topic_scene
+from kafkalab.ui.model.picture.viewport import Fit
+from kafkalab.ui.theme.tokens import DARK, LIGHT, Theme
+from kafkalab.ui.widgets.log_picture.overview import Overview
+from kafkalab.ui.widgets.log_picture.view import LogPicture
+from kafkalab.ui.widgets.pictures import write_picture
+from tests.support.window import telemetry_samples as samples
+from tests.support.window.log_samples import ORDERS, cell, diverge, even_segments, quiet, scene_of, tell_entry, tell_log
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+LEFT, Key = Qt.MouseButton.LeftButton, Qt.Key
+BEYOND_FLOATS = 2**60 + 1
+
+
+@pytest.fixture
+def picture(qtbot: QtBot) -> LogPicture:
+    quiet(model := ClusterModel())
+    tell_log(model, 100)
+    made = LogPicture(model, partial(scene_of, model))
+    qtbot.addWidget(made)
+    made.set_reduce_motion(True)
+    made.resize(1_000, 300)
+    made.show()
+    return made
+
+
+def point_of(picture: LogPicture, offset: int, row: int = 0) -> QPoint:
+    return picture.lanes[row].box(offset, offset + 1).center().toPoint()
+
+
+def colour_at(picture: LogPicture, point: QPoint) -> str:
+    return picture.grab().toImage().pixelColor(point).name()
+
+
+def turn_wheel(picture: LogPicture, point: QPoint, delta: int, keys: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
+    at, phase = QPointF(point), Qt.ScrollPhase.NoScrollPhase
+    QApplication.sendEvent(picture, QWheelEvent(at, at, QPoint(), QPoint(0, delta), Qt.MouseButton.NoButton, keys, phase, False))
+
+
+@pytest.mark.parametrize("theme", [DARK, LIGHT], ids=["dark", "light"])
+def test_records_are_painted_in_the_topics_colour(picture: LogPicture, theme: Theme) -> None:
+    picture.set_theme(theme)
+    assert colour_at(picture, point_of(picture, 95)) == "#0072b2"
+
+
+def test_a_click_chooses_the_exact_record_and_holds_the_picture(qtbot: QtBot, picture: LogPicture) -> None:
+    picture.apply_change(tell_log(picture.model, BEYOND_FLOATS + 4))
+    with qtbot.waitSignal(picture.record_chosen) as chosen:
+        qtbot.mouseClick(picture, LEFT, pos=point_of(picture, BEYOND_FLOATS, 1))
+    assert chosen.args == [Spot(ORDERS, 2, BEYOND_FLOATS)]
+    picture.apply_change(tell_log(picture.model, BEYOND_FLOATS + 500))
+    assert "offset 1,152,921,504,606,846,977" in picture.tip_at(QPointF(point_of(picture, BEYOND_FLOATS)))
+
+
+def test_the_wheel_zooms_around_the_pointer_and_a_drag_moves(qtbot: QtBot, picture: LogPicture) -> None:
+    point, span = point_of(picture, 92), picture.viewport.span
+    turn_wheel(picture, point, 180)
+    axis = picture.lanes[0].axis
+    assert (axis.span, axis.offset_at(point.x())) == (span // 2, 92)
+    qtbot.mousePress(picture, LEFT, pos=point)
+    qtbot.mouseMove(picture, point + QPoint(round(2 * axis.step), 0))
+    qtbot.mouseRelease(picture, LEFT, pos=point + QPoint(round(2 * axis.step), 0))
+    assert (picture.lanes[0].axis.first, picture.chosen) == (axis.first - 2, None)
+
+
+def test_keys_lead_from_the_whole_log_to_the_bytes_of_a_record(qtbot: QtBot, picture: LogPicture) -> None:
+    picture.apply_change(tell_log(picture.model, 10**9, segments=even_segments(10**9, 1_000)))
+    qtbot.keyClick(picture, Key.Key_0)
+    assert picture.lanes[0].axis.first == 0 and picture.lanes[0].axis.end >= 10**9
+    for key in (Key.Key_Left, Key.Key_Return, Key.Key_Left, Key.Key_Down):
+        qtbot.keyClick(picture, key)
+    with qtbot.waitSignal(picture.record_opened) as opened:
+        qtbot.keyClick(picture, Key.Key_Return)
+    assert opened.args == [Spot(ORDERS, 2, 10**9 - 2)]
+    qtbot.keyClick(picture, Key.Key_Home)
+    assert (picture.lanes[0].axis.first, picture.viewport.follows) == (0, False)
+    qtbot.keyClick(picture, Key.Key_End)
+    assert picture.lanes[0].axis.has_cells and picture.lanes[0].axis.end > 10**9
+
+
+def test_one_doubled_record_shows_among_a_billion(picture: LogPicture) -> None:
+    tell_log(picture.model, 10**9)
+    tell_entry(picture.model, "duplicated", 500_000_000, 500_000_001)
+    picture.refresh()
+    picture.follow(Fit.WHOLE)
+    box = picture.lanes[0].box(500_000_000, 500_000_001)
+    assert colour_at(picture, QPoint(int(box.center().x()), int(box.center().y()))) == DARK.error
+
+
+def test_a_compacted_segment_lacks_the_share_that_was_removed(picture: LogPicture) -> None:
+    segments = (SegmentFacts(0, 8_000, 10, 1, False, 4_000), SegmentFacts(8_000, 10_000, 10, 1, True))
+    picture.apply_change(tell_log(picture.model, 10_000, segments=segments))
+    picture.follow(Fit.WHOLE)
+    upper = [colour_at(picture, point_of(picture, offset) - QPoint(0, 6)) for offset in (4_000, 9_000)]
+    assert (*upper, colour_at(picture, point_of(picture, 4_000) + QPoint(0, 6))) == (DARK.panel, "#0072b2", "#0072b2")
+    assert "active segment from 8,000" in picture.tip_at(QPointF(point_of(picture, 9_000)))
+    assert picture.tip_at(QPointF(1, 1)) == ""
+
+
+def test_the_overview_moves_the_picture(qtbot: QtBot, picture: LogPicture) -> None:
+    overview = Overview(picture)
+    qtbot.addWidget(overview)
+    overview.resize(400, 22)
+    qtbot.mouseClick(overview, LEFT, pos=QPoint(100, 10))
+    assert picture.lanes[0].axis.first + picture.viewport.span // 2 == 25
+    qtbot.mouseClick(overview, LEFT, pos=QPoint(399, 10))
+    assert picture.viewport.follows
+
+
+@pytest.mark.parametrize("is_reduced", [False, True])
+def test_cells_glide_unless_motion_is_reduced(picture: LogPicture, is_reduced: bool) -> None:
+    picture.set_reduce_motion(is_reduced)
+    picture.apply_change(tell_log(picture.model, 102))
+    (glide,) = picture.findChildren(QVariantAnimation)
+    assert (glide.state() is QVariantAnimation.State.Running) is not is_reduced
+    assert not picture.grab().isNull()
+
+
+def test_the_svg_has_keys_and_words_as_text(picture: LogPicture, tmp_path: Path) -> None:
+    diverge(picture.model)
+    tell_entry(picture.model, "lost", 8, 13)
+    picture.refresh()
+    picture.set_cells({(ORDERS, 1): Cells((cell(8, key=b"<\n"),), 8, 9, False)})
+    write_picture(picture, tmp_path / "log.svg", "Log")
+    svg = (tmp_path / "log.svg").read_text(encoding="utf-8")
+    for words in ("&lt;\\n", "5 acknowledged records that the leader lacks", "acknowledged, but lost", "high watermark 10"):
+        assert words in svg
+    assert "not replicated yet: 10" in picture.facts()[1][1][2]
+
+
+def test_only_the_lanes_in_sight_are_made_and_the_wheel_scrolls_them(qtbot: QtBot) -> None:
+    samples.running(model := ClusterModel(), topics=(samples.TopicSpec("orders", 12, 1),))
+    picture = LogPicture(model, lambda: topic_scene(model, model.topics["orders"]))
+    qtbot.addWidget(picture)
+    picture.resize(900, 260)
+    picture.show()
+    assert [one.row for one in picture.lanes] == [0, 1, 2]
+    turn_wheel(picture, QPoint(500, 40), -120)
+    assert picture.lanes[0].row > 0
+    picture.set_selection(Link.of_partition("orders", 11))
+    picture.grab()
+    names = [region.rect for region in picture.regions]
+    assert picture.lanes[-1].row == 11 and names[0].bottom() < names[1].top(), "three lines of words have room beside one replica"
