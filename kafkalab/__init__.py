@@ -22,7 +22,9 @@ if TYPE_CHECKING:
     )
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.engine.common.errors import Errors
+    from kafkalab.engine.ledger.statement import GroupLedger, LedgerCount, ProducerLedger, TopicLedger
     from kafkalab.engine.telemetry.findings import Finding
+    from kafkalab.engine.telemetry.ledger import LedgerEntry
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 
 __all__ = [
@@ -33,18 +35,23 @@ __all__ = [
     "DataDirInUse",
     "Errors",
     "Finding",
+    "GroupLedger",
     "GroupMemberSnapshot",
     "GroupSnapshot",
     "HeldRequest",
     "HostError",
     "Lab",
+    "LedgerCount",
+    "LedgerEntry",
     "NodeSnapshot",
     "PartitionSnapshot",
     "PortInUse",
+    "ProducerLedger",
     "ReplicaSnapshot",
     "RequestRefused",
     "RuleRefused",
     "RuleState",
+    "TopicLedger",
     "TopicSnapshot",
     "__version__",
 ]
@@ -54,7 +61,9 @@ _MODULES = (
     "cluster.errors",
     "cluster.snapshot",
     "telemetry.findings",
+    "telemetry.ledger",
     "telemetry.rules",
+    "ledger.statement",
     "cluster.nodes.rule_control",
     "cluster.lab",
 )

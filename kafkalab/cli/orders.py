@@ -1,27 +1,39 @@
 """Orders for the cluster of ``kafkalab serve --orders``: every command of :class:`kafkalab.Lab`, one per line.
 
 Examples are ``isolate 1 2``, ``cut 1 clients``, ``delay 1 2 100 20``, ``kill 3`` and ``heal``. The response is one line:
-``OK`` and the order, or ``ERROR``, the order and the reason. A new rule's number follows its order.
+``OK`` and the order, or ``ERROR``, the order and the reason. A new rule's number follows its order, and so do
+the counts for ``ledger TOPIC``.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from kafkalab.engine.cluster.commands import ClusterCommands, parse_order
+from kafkalab.engine.cluster.commands import parse_order
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.host import LocalCluster
 from kafkalab.engine.cluster.nodes.rule_control import AddedRule
 
 
-def obey(cluster: ClusterCommands, lines: Iterable[str], answer: Callable[[str], None]) -> None:
+def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], None]) -> None:
     """Execute each line as an order and print its result, until the input ends."""
     for line in lines:
         text = " ".join(line.split())
         if not text or text.startswith("#"):
             continue
         try:
-            result = parse_order(text).carry_out(cluster)
+            result = _carry_out(cluster, text)
         except (ValueError, HostError) as e:
             answer(f"ERROR {text}: {e}")
         else:
-            answer(f"OK {text}: {result}" if isinstance(result, AddedRule) else f"OK {text}")
+            answer(f"OK {text}: {result}" if result else f"OK {text}")
+
+
+def _carry_out(cluster: LocalCluster, text: str) -> str:
+    verb, *topics = text.split()
+    if verb == "ledger":
+        if len(topics) != 1:
+            raise ValueError("Usage: ledger TOPIC")
+        return "; ".join(line.strip() for line in str(cluster.ledger(topics[0])).splitlines()).removeprefix(f"{topics[0]}: ")
+    result = parse_order(text).carry_out(cluster)
+    return str(result) if isinstance(result, AddedRule) else ""

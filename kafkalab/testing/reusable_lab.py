@@ -78,6 +78,7 @@ class ReusableLab(Lab):
             self.hub.level(key, None)
         self.capture(self._capture_bytes / 1_000_000)
         self.clear_findings()
+        self.clear_ledger()
         self.clear_requests()
         if self._recorder is not None:
             self._recorder.forget_past()

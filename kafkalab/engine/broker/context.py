@@ -16,7 +16,8 @@ from kafkalab.engine.telemetry.requests import ErrorTrail
 from kafkalab.engine.telemetry.rules import AppliedRule
 
 if TYPE_CHECKING:
-    from kafkalab.engine.replica.fetch_item import FetchItem
+    from kafkalab.engine.replica.delayed_produce import ProduceResult
+    from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 
 
 @dataclass(slots=True, eq=False)
@@ -144,11 +145,13 @@ class RequestContext(Generic[BodyT]):
     __slots__ = (
         "access",
         "api_key",
+        "appended",
         "body_at",
         "channel",
         "client_id",
         "connection",
         "correlation_id",
+        "fetched",
         "frame",
         "frame_at",
         "is_forwarded",
@@ -193,6 +196,10 @@ class RequestContext(Generic[BodyT]):
         """The encoded response, until those to earlier requests are sent."""
         self.rule: AppliedRule | None = None
         """What a rule has done to it."""
+        self.appended: Sequence[ProduceResult] = ()
+        """The results of a Produce as soon as its batches are in the logs, for the ledger."""
+        self.fetched: tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]] | None = None
+        """The partitions of a consumer's Fetch with their results, if any has records. For the ledger."""
 
     @property
     def principal(self) -> Principal:

@@ -35,6 +35,8 @@ from kafkalab.engine.cluster.errors import ClusterStartError, DataDirInUse, Host
 from kafkalab.engine.cluster.event_log import EventLog
 from kafkalab.engine.cluster.findings_watch import FindingsWatch
 from kafkalab.engine.cluster.health import why_never_ready, why_out_of_service, why_unhealthy
+from kafkalab.engine.cluster.ledger_access import LedgerAccess
+from kafkalab.engine.cluster.ledger_watch import LedgerWatch
 from kafkalab.engine.cluster.new_topics import create_missing
 from kafkalab.engine.cluster.nodes.clocks import ClockControl
 from kafkalab.engine.cluster.nodes.disk_faults import DiskControl
@@ -108,7 +110,7 @@ HOST_LOCK_FILE: Final = ".kafkalab.lock"
 """The host's lock in the folder of a node of Apache Kafka, which ignores this file."""
 
 
-class LocalCluster(RecordedCommands):
+class LocalCluster(RecordedCommands, LedgerAccess):
     """A cluster on this machine. Each name without an underscore is public API, as a member of :class:`kafkalab.Lab`.
 
     :param has_own_process: the process runs nothing but the cluster.
@@ -135,6 +137,7 @@ class LocalCluster(RecordedCommands):
         """The telemetry of all nodes."""
         self._ring = self.hub.requests
         self._findings = FindingsWatch(self.hub)
+        self._ledger = LedgerWatch(self.hub)
         self._event_log = EventLog(Voice(self._name_of))
         self.hub.on_event = self._event_log.write
         self._has_own_process = has_own_process
@@ -186,6 +189,7 @@ class LocalCluster(RecordedCommands):
             controllers = [node.node_id for node in cluster.controllers]
             others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
         self._findings.start()
+        self._ledger.start()
         if self._has_own_process:
             watch_for_starvation(self.hub, self._closing)
         failures: dict[int, str] = {}
@@ -291,6 +295,7 @@ class LocalCluster(RecordedCommands):
             self.flush_telemetry()
             self._recorder.close()
         self._supervisor.stop_all()
+        self._ledger.stop()
         self._event_log.close()
         if self._dir_lock is not None:
             self._dir_lock.release()

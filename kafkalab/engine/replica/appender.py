@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.log.partition.validator import InvalidRecords, NotOneBatch
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.replica.delayed_produce import DelayedProduce, ProduceResult
@@ -45,6 +47,8 @@ class ReplicaAppender:
         self._refusals = RefusalLog(node_id, clock)
         self.produced_bytes = 0
         """Size of all records appended for clients."""
+        self.on_marker: Callable[[HostedPartition, int], None] = lambda partition, offset: None
+        """Called with the offset of each transaction marker in a user's topic."""
 
     def append(
         self,
@@ -54,6 +58,7 @@ class ReplicaAppender:
         respond: Callable[[list[ProduceResult]], None],
         client_id: str | None = "",
         transaction_version: int | None = None,
+        results: list[ProduceResult] | None = None,
     ) -> None:
         """Append one batch to each partition.
 
@@ -61,13 +66,18 @@ class ReplicaAppender:
         :param respond: called with one result per entry, possibly before this returns.
         :param client_id: None for the broker's own records.
         :param transaction_version: of the transaction to which the broker's own records belong.
+        :param results: an empty list for the results, in which the caller can see them before the response.
         """
+        if results is None:
+            results = []
         if self._append_gate:
             entries = tuple(entries)
             logs = [partition.log for key, _ in entries if (partition := self._partitions.get(key)) is not None]
-            if self._append_gate.hold(logs, lambda: self._append(entries, acks, timeout_ms, respond, client_id, transaction_version)):
+            if self._append_gate.hold(
+                logs, partial(self._append, entries, acks, timeout_ms, respond, client_id, transaction_version, results)
+            ):
                 return
-        self._append(entries, acks, timeout_ms, respond, client_id, transaction_version)
+        self._append(entries, acks, timeout_ms, respond, client_id, transaction_version, results)
 
     def _append(
         self,
@@ -77,8 +87,8 @@ class ReplicaAppender:
         respond: Callable[[list[ProduceResult]], None],
         client_id: str | None,
         transaction_version: int | None,
+        results: list[ProduceResult],
     ) -> None:
-        results: list[ProduceResult] = []
         waiting: list[tuple[HostedPartition, ProduceResult]] | None = None
         to_wake: list[WaitingFetch] = []
         now_ms = self._clock.now_ms()
@@ -105,7 +115,13 @@ class ReplicaAppender:
                 continue
             result = ProduceResult(0, info.first_offset, info.append_time_ms, info.log_start_offset)
             results.append(result)
-            if is_client and not info.duplicate:
+            if not is_client:
+                if key[0] not in INTERNAL_TOPICS:
+                    self.on_marker(partition, info.first_offset)
+            elif info.duplicate:
+                result.batch = (partition, partition.epoch_at(info.first_offset), acks, info, records, now_ms)
+            else:
+                result.batch = (partition, partition.leader_epoch, acks, info, records, now_ms)
                 self.produced_bytes += info.size_bytes
             if acks == -1 and partition.high_watermark <= info.last_offset:
                 result.required_offset = info.last_offset + 1

@@ -9,12 +9,27 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol, TypeAlias
 
 from kafkalab.engine.common.errors import Errors
 
 if TYPE_CHECKING:
+    import uuid
+
+    from kafkalab.engine.common.ids import TopicPartition
     from kafkalab.engine.common.time import Timer
+    from kafkalab.engine.log.partition.log import AppendInfo
+
+
+class NamedPartition(Protocol):
+    """What the ledger needs of a hosted partition."""
+
+    topic_id: uuid.UUID
+    topic_partition: TopicPartition
+
+
+StoredBatch: TypeAlias = "tuple[NamedPartition, int, int, AppendInfo, bytes, float]"
+"""A client's batch in a log: partition, leader epoch, acks, offsets, the client's bytes, and the monotonic time. A tuple for speed."""
 
 
 @dataclass(slots=True, eq=False)
@@ -26,6 +41,8 @@ class ProduceResult:
     append_time_ms: int = -1
     """The log append time, -1 if the records keep their own timestamps."""
     log_start_offset: int = -1
+    batch: StoredBatch | None = None
+    """For the ledger. It stays if an error follows the append."""
     message: str | None = None
     record_errors: Sequence[tuple[int, str]] = ()
     """The invalid records: index in the batch and message."""

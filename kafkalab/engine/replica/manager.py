@@ -85,6 +85,8 @@ class ReplicaManager:
         self.sessions = FetchSessions(slots_max=config.get_int("max.incremental.fetch.session.cache.slots"), rng=rng)
         self.fetched_bytes = 0
         """Size of all records sent to consumers."""
+        self.on_led_logs: Callable[[Collection[HostedPartition]], None] = lambda partitions: None
+        """Called with partitions that are led here in a new epoch, or whose logs may start later now."""
         self._fetchers = ReplicaFetchers(
             node_id=node_id,
             clock=clock,
@@ -192,6 +194,7 @@ class ReplicaManager:
         self._hosted.apply(delta, image)
 
     def _became_leader(self, partitions: Collection[HostedPartition]) -> None:
+        self.on_led_logs(partitions)
         self.reader.became_leader(partitions)
 
     @property
@@ -225,6 +228,7 @@ class ReplicaManager:
     def _segments_changed(self, tp: TopicPartition) -> None:
         partition = self._partitions.get(tp)
         if partition is not None:
+            self.on_led_logs((partition,))
             partition.fetches.mark_dirty()
             self.mark_changed(partition)
 
@@ -369,6 +373,7 @@ class ReplicaManager:
                 self.storage_failed(self._partitions[key], e)
                 results.append(DeletionResult(Errors.KAFKA_STORAGE_ERROR))
                 continue
+            self.on_led_logs((partition,))
             result = DeletionResult(Errors.NONE, low_watermark, offset)
             results.append(result)
             if low_watermark < offset:

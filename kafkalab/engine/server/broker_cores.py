@@ -68,6 +68,9 @@ class BrokerCores:
             controller_channel=partition_channel,
             is_caught_up=self._is_caught_up,
         )
+        connections.ledger.partition = self.replica_manager.partition
+        self.replica_manager.on_led_logs = connections.ledger.leads
+        self.replica_manager.appender.on_marker = connections.ledger.wrote_marker
         config.subscribe(self._config_changed)
         self.group_coordinator = GroupCoordinator(
             node_id=spec.node_id, config=config, clock=clock, rng=rng, sink=sink, replica_manager=self.replica_manager.appender

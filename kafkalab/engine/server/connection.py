@@ -27,6 +27,8 @@ from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
 from kafkalab.engine.server.file_sender import FileSender, can_send_files
+from kafkalab.engine.server.ledger_account import ACCOUNTED_APIS, LedgerAccount
+from kafkalab.engine.server.receipt import Receipt
 from kafkalab.engine.server.tap import Tap
 from kafkalab.engine.telemetry.ring import ClosingCause
 
@@ -127,8 +129,16 @@ class ServerConnection(asyncio.Protocol):
         self.client_id = ""
         self.tap: Tap | None = None
         """Set while its requests are captured."""
+        self.account: LedgerAccount | None = None
+        """Set on a broker whose cluster has a ledger."""
+        self.receipt = Receipt()
         self.is_dirty = False
         """Counters have changed since the last sample."""
+
+    @property
+    def request(self) -> RequestContext | None:
+        """The request in progress."""
+        return self._request
 
     @property
     def in_flight(self) -> int:
@@ -214,8 +224,7 @@ class ServerConnection(asyncio.Protocol):
         self._listener.connected(self)
 
     def connection_lost(self, exc: Exception | None) -> None:
-        if self.tap is not None:
-            self.tap.closed(self._transport or self._closing, exc)
+        self._note_end(self._transport or self._closing, exc, is_by_client=not self._is_over or self._is_silent)
         # Requests that were received completely are still handled: a consumer may send LeaveGroup and disconnect without
         # waiting for the response. If the client did not even read its responses, they are dropped.
         if self._is_blocked:
@@ -232,7 +241,10 @@ class ServerConnection(asyncio.Protocol):
             self._on_gone()
 
     def data_received(self, data: bytes) -> None:
-        self.info.stats.bytes_in += len(data)
+        stats, receipt = self.info.stats, self.receipt
+        stats.bytes_in += len(data)
+        if not receipt.has_unsent:
+            receipt.read_bytes = stats.bytes_out
         self._listener.active(self)
         if self.tap is not None:
             self.tap.received(self.last_active_ms)
@@ -275,7 +287,7 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             # The sender has forgotten what it had not sent.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
-            self.tap.closed(None, error)
+        self._note_end(None, error, is_by_client=False)
         self.drop()
 
     # --- requests ------------------------------------------------------------------------------
@@ -467,11 +479,12 @@ class ServerConnection(asyncio.Protocol):
         transport = self._transport
         stats = self.info.stats
         size = error_code = 0
+        has_errors = stats.last_error != ""
         # connection_lost comes one turn after the transport began to close.
         if transport is not None and chunks and not self._is_silent and not transport.is_closing():
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
-            if ctx.api_key is not ApiKey.PRODUCE and self.tap is not None:
-                self.tap.answering(size)
+            if ctx.api_key is not ApiKey.PRODUCE and stats.peer_node_id < 0:
+                self.receipt.answering(self, size)
             stats.bytes_out += size
             if self._gathered is None:
                 self._write(transport, chunks)
@@ -482,6 +495,8 @@ class ServerConnection(asyncio.Protocol):
                 error_code = self._router.errors.responded(ctx, response)
         if self.tap is not None:
             self.tap.answered(ctx, chunks, response, error_code, size > 0)
+        if self.account is not None and stats.peer_node_id < 0 and ctx.api_key in ACCOUNTED_APIS:
+            self.account.answered(ctx, response, has_errors, size > 0)
         self._go_on_soon()
 
     def _write(self, transport: asyncio.Transport, chunks: Sequence[Any]) -> None:
@@ -520,6 +535,14 @@ class ServerConnection(asyncio.Protocol):
             waiting += self._files.queued_bytes
         return self.info.stats.bytes_out - waiting - sum(map(len, self._gathered or ()))
 
+    def _note_end(self, transport: asyncio.Transport | None, error: Exception | None, *, is_by_client: bool) -> None:
+        """Nothing more reaches the client."""
+        self.receipt.closed(self, transport, error)
+        if self.tap is not None:
+            self.tap.closed()
+        if self.account is not None:
+            self.account.closed(is_by_client=is_by_client)
+
     def close(self, reason: str, detail: str) -> None:
         """Close the connection because of invalid bytes. Earlier responses are still sent."""
         if self.tap is not None:
@@ -534,7 +557,7 @@ class ServerConnection(asyncio.Protocol):
         transport = self._transport or self._closing
         if self.tap is not None:
             self.tap.closing(cause)
-            self.tap.closed(transport, None)
+        self._note_end(transport, None, is_by_client=False)
         self._forget_waiting()
         self._transport = self._closing = None
         if self._files is not None:

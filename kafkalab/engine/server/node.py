@@ -37,6 +37,7 @@ from kafkalab.engine.server.broker_cores import BrokerCores
 from kafkalab.engine.server.controller_cores import ControllerCores
 from kafkalab.engine.server.feature_guard import FeatureGuard
 from kafkalab.engine.server.identity import identity_settings
+from kafkalab.engine.server.ledger_reporter import LedgerReporter
 from kafkalab.engine.server.listener import PortBusy
 from kafkalab.engine.server.machine import Machine, this_machine
 from kafkalab.engine.server.metadata_log import open_metadata_log
@@ -235,6 +236,11 @@ class KafkaNode:
         """The capture of its requests."""
         return self._connections.capture
 
+    @property
+    def ledger(self) -> LedgerReporter:
+        """Reports to the ledger."""
+        return self._connections.ledger
+
     def flush_telemetry(self) -> None:
         """Report now the levels and captured requests that would wait for their intervals."""
         self._clock.sample_now()
@@ -260,6 +266,7 @@ class KafkaNode:
         loader.add_publisher(FeatureGuard(self._fail_soon, is_controller="controller" in spec.roles))
         loader.add_publisher(DynamicConfig(spec.node_id, self._config))
         loader.add_publisher(self._connections.capture)
+        loader.add_publisher(self._connections.ledger)
         if self._connections.security is not None:
             loader.add_publisher(self._connections.security)
         return RaftNode(

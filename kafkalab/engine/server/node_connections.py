@@ -16,6 +16,7 @@ from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.connection_levels import LevelSampler
 from kafkalab.engine.server.connection_quotas import ConnectionQuotas
 from kafkalab.engine.server.faulty_links import NodeLinks, Subject
+from kafkalab.engine.server.ledger_reporter import LedgerReporter
 from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_context import NodeContext
@@ -44,6 +45,7 @@ class NodeConnections:
         """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
         self.capture = NodeCapture(context, self._accepted)
+        self.ledger = LedgerReporter(context, self._accepted)
         self.rules = RuleGate(spec.node_id, clock, context.sink, spec.rules)
         self._quotas = ConnectionQuotas(spec.node_id, context.config, clock, context.loop, context.image, spec.inter_broker_listener)
         self._sampler = LevelSampler(spec.node_id, clock, context.sink, record_bytes, self._networks)
@@ -74,6 +76,10 @@ class NodeConnections:
     def _accepted(self) -> Iterable[ServerConnection]:
         for listener in self._listeners.values():
             yield from listener.connections
+
+    def _opened(self, connection: ServerConnection) -> None:
+        self.capture.opened(connection)
+        self.ledger.opened(connection)
 
     def network(self, purpose: str, address_of: AddressOf, *, to_controllers: bool = False) -> NodeNetwork:
         """Connections to other brokers, or to controllers. The purpose becomes their client id."""
@@ -110,7 +116,7 @@ class NodeConnections:
             first_connection_id=number * CONNECTION_IDS_OF_A_LISTENER + 1,
             links=self.links,
             has_room=context.machine.has_room_for_connection,
-            on_connected=self.capture.opened,
+            on_connected=self._opened,
             new_protocol=ServerConnection if security is None else security.accept,
         )
 
@@ -138,6 +144,7 @@ class NodeConnections:
         self._close_outgoing()
         self._sampler.stop()
         self.capture.stop()
+        self.ledger.stop()
         for listener in self._listeners.values():
             listener.end()
         self.links.close()
@@ -146,6 +153,7 @@ class NodeConnections:
         """Close all connections at once, as the end of a killed process does."""
         self._sampler.stop()
         self.capture.stop()
+        self.ledger.stop()
         self.reset_accepted()
         self._close_outgoing()
         self.links.close()

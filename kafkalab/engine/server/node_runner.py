@@ -175,13 +175,18 @@ class NodeRunner:
                 continue
             return
 
-    def pause(self) -> None:
-        """Stop the event loop, with sockets open. When this returns, no further response is sent."""
+    def pause(self, *, is_for_good: bool = False) -> None:
+        """Stop the event loop, with sockets open. When this returns, no further response is sent.
+
+        :param is_for_good: the process is about to be killed, so requests in progress will get no answer.
+        """
         asleep = threading.Event()
 
         def sleep() -> None:
             if self._node is not None:
                 self._node.flush_telemetry()
+                if is_for_good:
+                    self._node.ledger.stop()
             asleep.set()
             self._awake.wait()
             if self._dying:

@@ -1,15 +1,13 @@
 """Turns what happens on one connection into rows of the capture.
 
-The tap keeps its rows until the node collects them, and decides only then whether their answers were delivered: by how many bytes
-have left the process, and by whether the client's system has refused them.
+The tap keeps its rows until the node collects them, and decides only then whether their answers were delivered
+(:mod:`~kafkalab.engine.server.receipt`).
 """
 
 from __future__ import annotations
 
 import asyncio
 import logging
-import os
-import socket
 import time
 import uuid
 from collections import defaultdict, deque
@@ -27,6 +25,7 @@ from kafkalab.engine.capture.subjects import Subjects, subjects_of
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.server.receipt import Receipt
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.requests import TEXT_KEPT_MAX
 from kafkalab.engine.telemetry.ring import CONNECTION_KIND, IDLE_KIND, TROUBLE_KIND, CaptureSettings, ClosingCause, Delivery, RowChunk
@@ -50,19 +49,6 @@ _NO_REQUEST: Final[_Current] = (0, b"", 0, 0, 0.0, 0.0)
 _monotonic = time.monotonic
 
 
-def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
-    """The error if the other end's system has refused data. The socket reports it only once.
-
-    It is a ``ConnectionResetError`` if the program has left data unread, and another one if data came after it had closed the socket.
-    """
-    try:
-        sock = None if transport is None else transport.get_extra_info("socket")
-        code = 0 if sock is None or sock.fileno() < 0 else sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
-    except OSError:
-        return None
-    return OSError(code, os.strerror(code)) if code else None
-
-
 class TappedConnection(Protocol):
     """What a tap needs of its connection."""
 
@@ -70,6 +56,7 @@ class TappedConnection(Protocol):
     client_id: str
     tap: Tap | None
     accepted_ms: float
+    receipt: Receipt
 
     @property
     def transport(self) -> asyncio.Transport | None: ...
@@ -139,13 +126,6 @@ class Tap:
         self._written: defaultdict[int, list[PackedRow]] = defaultdict(list)
         """Rows by kind whose answers were given to the transport."""
         self._ended: defaultdict[tuple[int, Delivery, ClosingCause], list[PackedRow]] = defaultdict(list)
-        self._read_bytes = stats.bytes_out
-        """What is known to have reached an open connection. After a reset, the rest counts as unread."""
-        self._aside_bytes = (0, 0)
-        """Where the last answer that was no Produce begins and ends."""
-        self._has_unsent = False
-        self._final_bytes: int | None = None
-        """What the client has got in all, once it can get no more."""
         self._cause = ClosingCause.NONE
         self._detail = ""
         self._is_closed = False
@@ -158,8 +138,6 @@ class Tap:
         if len(arrivals) == ARRIVALS_MAX:
             arrivals.pop()
         arrivals.append((self._stats.bytes_in, now_ms))
-        if not self._has_unsent:
-            self._read_bytes = self._stats.bytes_out
         if not self.is_changed:
             self._owner.changed(self)
 
@@ -189,18 +167,6 @@ class Tap:
     def ruled(self) -> None:
         """The verdict of the rule book has come, which may be after the request was shown as waiting."""
         self._owner.changed(self)
-
-    def answering(self, size: int) -> None:
-        """An answer that is no Produce is about to be written.
-
-        A program that ends as soon as its record is acknowledged does not wait for what its library has asked meanwhile. The reset
-        that this answer then causes says nothing about the earlier ones.
-        """
-        sent = self._stats.bytes_out
-        if self._read_bytes < sent and self._final_bytes is None:
-            self._look_for_reset()
-            self._read_bytes = self._connection.taken_bytes()
-        self._aside_bytes = (sent, sent + size)
 
     def answered(self, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
         """The request in progress has ended.
@@ -252,14 +218,12 @@ class Tap:
         self._cause = self._cause or cause
         self._detail = self._detail or detail[:TEXT_KEPT_MAX]
 
-    def closed(self, transport: asyncio.Transport | None, error: Exception | None) -> None:
+    def closed(self) -> None:
         """Nothing more reaches the client. Requests that it has sent may still be handled."""
         if self._is_closed:
             return
         self._is_closed = True
         self.closing(ClosingCause.CLIENT)
-        if self._final_bytes is None:
-            self._final_bytes = self._received_bytes(error or reset_of(transport))
         self._abandon_fetch()
         # Port probes and health checks send nothing.
         if self._party is not None or self._stats.bytes_in or self._detail:
@@ -301,7 +265,7 @@ class Tap:
         self._ended.clear()
         has_queue = self._stats.bytes_in > self._begun_bytes
         is_queue_new = has_queue and is_routine and _monotonic() * 1000 - self._last_arrived_ms < QUEUED_SHOWN_FROM_MS
-        if self._has_unsent or is_queue_new:
+        if self._written or is_queue_new:
             self._owner.changed(self)
         elif self._is_closed and self._ctx is None and not self._connection.waiting_bytes():
             # Without the cycle, both are freed at once.
@@ -419,34 +383,18 @@ class Tap:
         if ctx is not None and ctx.api_key is ApiKey.FETCH and ctx.rule is None and not self._connection.waiting_bytes():
             self.abandoned()
 
-    def _received_bytes(self, reset: Exception | None) -> int:
-        """What the client has got of a connection that has ended."""
-        taken = self._connection.taken_bytes()
-        if reset is None:
-            return taken
-        begins, ends = self._aside_bytes
-        # One unread answer explains such a reset, and the client's system had accepted all before it.
-        is_explained = isinstance(reset, ConnectionResetError) and ends == self._stats.bytes_out
-        return min(taken, max(self._read_bytes, begins) if is_explained else self._read_bytes)
-
-    def _look_for_reset(self) -> None:
-        if (reset := reset_of(self._connection.transport)) is not None:
-            self._final_bytes = self._received_bytes(reset)
-
     def _settle_written(self) -> None:
         """End the rows whose answers have left, or can leave no more."""
-        if self._final_bytes is None and self._written:
-            self._look_for_reset()
-        taken = self._connection.taken_bytes() if self._final_bytes is None else self._final_bytes
+        receipt = self._connection.receipt
+        taken = receipt.delivered_bytes(self._connection) if self._written else 0
         written, self._written = self._written, defaultdict(list)
         for kind, rows in written.items():
             sent = len(rows) if rows[-1][0] <= taken else sum(row[0] <= taken for row in rows)
             self._ended[kind, Delivery.DELIVERED, ClosingCause.NONE] += rows[:sent]
-            if self._final_bytes is not None:
+            if receipt.is_final:
                 self._ended[kind, Delivery.LOST, self._cause or ClosingCause.CLIENT] += rows[sent:]
             elif sent < len(rows):
                 self._written[kind] = rows[sent:]
-        self._has_unsent = bool(self._written)
 
     def _unfinished(self, *, with_queue: bool) -> Iterator[tuple[int, Delivery, Sequence[PackedRow]]]:
         for kind, rows in self._written.items():

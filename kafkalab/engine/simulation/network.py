@@ -80,7 +80,7 @@ class SimTransport(asyncio.Transport):
             self.pipe.send(_DATA, b"".join(list_of_data))
 
     def get_write_buffer_size(self) -> int:
-        return 0
+        return self.pipe.withheld_bytes
 
     def pause_reading(self) -> None:
         self._is_reading_paused = True
@@ -165,7 +165,7 @@ class SimTransport(asyncio.Transport):
 class _Pipe:
     """One direction of a connection."""
 
-    __slots__ = ("_held", "_last_due_ms", "_line_free_ms", "_link", "_network", "target")
+    __slots__ = ("_held", "_last_due_ms", "_line_free_ms", "_link", "_network", "target", "withheld_bytes")
 
     def __init__(self, network: SimNetwork, link: _SimLink, target: SimTransport) -> None:
         self._network = network
@@ -174,6 +174,8 @@ class _Pipe:
         self._last_due_ms = 0.0
         self._line_free_ms = 0.0
         self._held: deque[tuple[int, bytes]] = deque()
+        self.withheld_bytes = 0
+        """What a cut holds back, or the other end has refused. A live node on loopback knows both at once."""
 
     def send(self, kind: int, data: bytes) -> None:
         """Send something."""
@@ -183,6 +185,7 @@ class _Pipe:
                 # A reset is not retransmitted. The other end gets another one when it sends data.
                 return
             self._held.append((kind, data))
+            self.withheld_bytes += len(data)
             link.holding[self] = None
             return
         network = self._network
@@ -194,6 +197,8 @@ class _Pipe:
 
     def _put(self, kind: int, data: bytes) -> None:
         network = self._network
+        if self.target.is_over:
+            self.withheld_bytes += len(data)
         due_ms = network.scheduler.now_ms + network.latency_ms()
         network.digest = crc32(data, network.digest ^ int(due_ms * 1000.0) & 0xFFFFFFFF)
         fault = self._link.fault
@@ -230,6 +235,7 @@ class _Pipe:
         self._link.holding.pop(self, None)
         held, self._held = self._held, deque()
         for kind, data in held:
+            self.withheld_bytes -= len(data)
             self._put(kind, data)
 
     def drop(self) -> None:

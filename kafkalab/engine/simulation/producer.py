@@ -27,12 +27,14 @@ NOT_THERE: Final = frozenset({Errors.NOT_ENOUGH_REPLICAS, Errors.LEADER_NOT_AVAI
 class _SimBatch:
     """Records that are sent together, and retried together."""
 
-    __slots__ = ("base_sequence", "due_ms", "may_be_there", "sends", "was_sent")
+    __slots__ = ("base_sequence", "due_ms", "may_be_there", "sends", "timestamp", "was_sent")
 
     def __init__(self, sends: list[Send], due_ms: float) -> None:
         self.sends = sends
         self.due_ms = due_ms
         self.base_sequence = -1
+        self.timestamp = -1
+        """Of the first attempt: as with Java's and librdkafka's producers, a retry has the same records."""
         self.was_sent = False
         self.may_be_there = False
 
@@ -173,10 +175,11 @@ class SimProducer(SimClient):
         if self.is_idempotent and batch.base_sequence < 0:
             batch.base_sequence = lane.next_sequence
             lane.next_sequence += len(batch.sends)
-        timestamp = self.clock.wall_ms()
+        if not batch.was_sent:
+            batch.timestamp = self.clock.wall_ms()
         assert self._producer_id is not None
         records = build_batch(
-            [_record(index, timestamp, send) for index, send in enumerate(batch.sends)],
+            [_record(index, batch.timestamp, send) for index, send in enumerate(batch.sends)],
             producer_id=self._producer_id,
             producer_epoch=lane.epoch if self.is_idempotent else -1,
             base_sequence=batch.base_sequence,

@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.simulation.scheduler import Scheduler
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.ring import CapturedBatch
 
@@ -30,12 +31,15 @@ class SimSink:
         self.dropped = 0
         self.levels: dict[LevelKey, Level] | None = None
         """The latest levels. To collect them, set this to a dict before the start."""
+        self.on_tally: Callable[[NodeReport], None] | None = None
+        """Takes the brokers' reports for the ledger. To be set before the start."""
         self.watchers: list[Callable[[Event], None]] = []
+        self.level_watchers: list[Callable[[LevelKey, Level | None], None]] = []
 
     @property
     def keeps_levels(self) -> bool:
-        """Whether levels are collected."""
-        return self.levels is not None
+        """Whether levels are collected or watched."""
+        return self.levels is not None or bool(self.level_watchers)
 
     def emit(self, event: Event) -> None:
         """Record an event."""
@@ -47,6 +51,8 @@ class SimSink:
 
     def level(self, key: LevelKey, value: Level | None) -> None:
         """Keep the latest value."""
+        for watch in self.level_watchers:
+            watch(key, value)
         if self.levels is not None:
             if value is None:
                 self.levels.pop(key, None)
@@ -55,6 +61,16 @@ class SimSink:
 
     def capture(self, batch: CapturedBatch) -> None:
         """Simulated nodes capture no requests."""
+
+    @property
+    def keeps_ledger(self) -> bool:
+        """Whether there is a ledger."""
+        return self.on_tally is not None
+
+    def tally(self, report: NodeReport) -> None:
+        """Give a broker's report to the ledger."""
+        if self.on_tally is not None:
+            self.on_tally(report)
 
     def of(self, kind: type[Event]) -> list[Event]:
         """The events of one kind."""

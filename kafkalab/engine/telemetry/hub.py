@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final, Protocol
 
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel, Level, LevelKey, TransactionLevel
 from kafkalab.engine.telemetry.ring import CapturedBatch, RequestRing
 
@@ -38,6 +39,13 @@ class TelemetrySink(Protocol):
 
     def capture(self, batch: CapturedBatch) -> None:
         """Keep captured requests."""
+
+    @property
+    def keeps_ledger(self) -> bool:
+        """Whether there is a ledger. Without one, brokers keep no accounts."""
+
+    def tally(self, report: NodeReport) -> None:
+        """Give a broker's report to the ledger."""
 
 
 class HubSubscription:
@@ -97,6 +105,18 @@ class TelemetryHub:
         self.requests: Final = RequestRing()
         self.on_capture: Callable[[CapturedBatch], None] = self.requests.add
         """The process of a single node sends its batches to the host's ring instead."""
+        self.on_tally: Callable[[NodeReport], None] | None = None
+        """Takes the brokers' reports for the ledger. To be set before the nodes start."""
+
+    @property
+    def keeps_ledger(self) -> bool:
+        """Whether there is a ledger."""
+        return self.on_tally is not None
+
+    def tally(self, report: NodeReport) -> None:
+        """Give a broker's report to the ledger."""
+        if self.on_tally is not None:
+            self.on_tally(report)
 
     def capture(self, batch: CapturedBatch) -> None:
         """Keep captured requests."""

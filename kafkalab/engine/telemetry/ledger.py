@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.values import ByFields
+from kafkalab.engine.telemetry.events import Event
 
 LedgerKind = Literal["lost", "duplicated", "reordered", "in_doubt", "fetched_again", "skipped"]
 PRODUCER_KINDS: Final[tuple[LedgerKind, ...]] = ("lost", "duplicated", "reordered", "in_doubt")
@@ -136,3 +137,20 @@ class LedgerEntriesLevel(ByFields):
     """The newest entries of a partition, by time, reported by the cluster host. The level exists only while there are any."""
 
     entries: tuple[LedgerEntry, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class RecordsLost(Event):
+    """Records that were acknowledged in ``leader_epoch`` are not in the log of a later leader. Emitted by the cluster host."""
+
+    topic: str
+    partition: int
+    records: int  # beyond those of earlier events for this epoch; the offsets cover all
+    start_offset: int
+    end_offset: int
+    leader_epoch: int
+    old_leader: int
+    new_leader: int
+    new_leader_epoch: int
+    cause: LedgerCause
+    client_ids: tuple[str, ...]

@@ -27,6 +27,9 @@ class RecordingSink:
         """Note a level."""
         self.levels[key] = value
 
+    def tally(self, report: object) -> None:
+        """Discard a report for the ledger."""
+
     def of(self, kind: type[Kind]) -> list[Kind]:
         """The events of one kind."""
         return [event for event in self.events if isinstance(event, kind)]

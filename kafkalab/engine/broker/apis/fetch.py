@@ -204,6 +204,7 @@ def _respond(
         stats.fetched_bytes += size
         if stats.peer_node_id < 0:
             services.replica_manager.fetched_bytes += size
+            ctx.fetched = (context.items, results)
     version = ctx.version
     hints: LeaderHints | None = None
     responses: list[FetchResponse.Response.Body] = []

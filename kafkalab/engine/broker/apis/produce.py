@@ -112,7 +112,8 @@ def handle(services: BrokerServices, ctx: RequestContext, request: ProduceReques
         respond = partial(_respond, services, ctx, acks, topics)
     else:
         respond = partial(_respond_merged, services, ctx, acks, topics, names, entries, refused)
-    services.replica_manager.appender.append(entries.items(), acks, request.timeout, respond, ctx.client_id)
+    ctx.appended = []
+    services.replica_manager.appender.append(entries.items(), acks, request.timeout, respond, ctx.client_id, None, ctx.appended)
 
 
 def _refusal(name: str | None, records: bytes | None, version: int, client_id: str, transactional_id: str | None) -> ProduceResult | None:
@@ -168,7 +169,8 @@ def _append_verified(
                     refused[asked, key[1]] = _unverified(error, adds_partitions=adds_partitions)
                     del entries[key]
         respond = partial(_respond_merged, services, ctx, request.acks, topics, names, entries, refused)
-        services.replica_manager.appender.append(entries.items(), request.acks, request.timeout, respond, ctx.client_id)
+        ctx.appended = []
+        services.replica_manager.appender.append(entries.items(), request.acks, request.timeout, respond, ctx.client_id, None, ctx.appended)
 
     if not producers:
         verified({})

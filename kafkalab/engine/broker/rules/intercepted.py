@@ -41,6 +41,8 @@ class RuledConnection(ResponseChannel, Protocol):
 
     def silence(self) -> None: ...
 
+    def ruled(self) -> None: ...
+
     def drop(self) -> None: ...
 
     def mute(self, duration_ms: float) -> None: ...
@@ -123,7 +125,9 @@ class InterceptedRequest:
     def respond(self, response: Body | None) -> None:
         """End the request."""
         self.ctx.frame = b""
-        self.ctx.request = self.ctx.request or self._decoded
+        # The ledger needs the batches that were taken out of a Produce too.
+        if self.ctx.request is None or self.ctx.api_key is ApiKey.PRODUCE:
+            self.ctx.request = self._decoded
         self.connection.send_response(self.ctx, response)
 
     def lose(self, response: Body | None = None) -> None:

@@ -1,4 +1,4 @@
-"""Sends what a node in a process of its own has captured to the host, without making the node wait for the pipe."""
+"""Sends what a node in a process of its own has for capture and ledger to the host, without making the node wait for the pipe."""
 
 from __future__ import annotations
 
@@ -8,16 +8,19 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Final
 
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.ring import CapturedBatch, RowChunk, size_of
 
 WAITING_BYTES_MAX: Final = 32_000_000
 """While the host does not read, as at a debugger's breakpoint, older rows are dropped beyond this."""
+WAITING_REPORTS_MAX: Final = 1_200
+"""Those of ten minutes."""
 
 
 class BatchRelay:
     """Merges the batches that wait, and sends them from its own thread."""
 
-    def __init__(self, node_id: int, send: Callable[[CapturedBatch], None]) -> None:
+    def __init__(self, node_id: int, send: Callable[[str, object], None]) -> None:
         self._node_id = node_id
         self._send = send
         self._has_news = threading.Condition()
@@ -31,6 +34,7 @@ class BatchRelay:
         self._finished: deque[RowChunk] = deque()
         self._unfinished: dict[int, Sequence[RowChunk]] = {}
         self._topic_names: dict[uuid.UUID, str] = {}
+        self._reports: list[NodeReport] = []
         self._size_bytes = self._dropped = 0
         self._is_empty = True
 
@@ -48,6 +52,16 @@ class BatchRelay:
             self._is_empty = False
             self._has_news.notify()
 
+    def add_report(self, report: NodeReport) -> None:
+        """Take a report; returns at once."""
+        with self._has_news:
+            if len(self._reports) < WAITING_REPORTS_MAX:
+                self._reports.append(report)
+            else:
+                self._reports[-1] = self._reports[-1]._replace(has_gap=True)
+            self._is_empty = False
+            self._has_news.notify()
+
     def send_now(self) -> None:
         """Return when all batches so far are sent."""
         with self._sending:
@@ -55,8 +69,12 @@ class BatchRelay:
                 if self._is_empty:
                     return
                 batch = CapturedBatch(self._node_id, self._finished, self._unfinished, self._topic_names, self._dropped)
+                reports = self._reports
                 self._empty()
-            self._send(batch)
+            if any(batch[1:]):
+                self._send("capture", batch)
+            for report in reports:
+                self._send("tally", report)
 
     def close(self) -> None:
         """Send the rest, and end the thread."""

@@ -56,8 +56,9 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
     collect_rarely()
     hub = TelemetryHub()
     link.report(hub.open_reader(), interval_s=TELEMETRY_INTERVAL_S)
-    relay = BatchRelay(spec.node_id, partial(link.send, "capture"))
+    relay = BatchRelay(spec.node_id, link.send)
     hub.on_capture = relay.add
+    hub.on_tally = relay.add_report
     runner = NodeRunner(spec, hub)
 
     def act(call: RemoteCall) -> Any:

@@ -34,6 +34,7 @@ from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey
 from kafkalab.engine.telemetry.ring import CapturedBatch, ClosingCause
 
@@ -66,7 +67,7 @@ _CAUSES: Final = {RunState.KILLED: ClosingCause.KILLED, RunState.STOPPED: Closin
 class _NodeSink:
     """Passes the telemetry of one run of a node to the hub, and drops what arrives after its end."""
 
-    keeps_levels = True
+    keeps_levels = keeps_ledger = True
 
     def __init__(self, hub: TelemetryHub, true_time: Callable[[Event], Event]) -> None:
         self._hub = hub
@@ -84,6 +85,10 @@ class _NodeSink:
     def capture(self, batch: CapturedBatch) -> None:
         if not self._closed:
             self._hub.capture(batch)
+
+    def tally(self, report: NodeReport) -> None:
+        # Also after the end: what the node has acknowledged stays acknowledged.
+        self._hub.tally(report)
 
     def close(self) -> None:
         self._closed = True

@@ -22,6 +22,7 @@ from kafkalab.engine.server.node import KafkaNode
 from kafkalab.engine.server.node_runner import FILES_WAIT_S
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
 from kafkalab.engine.telemetry.levels import LogsKey, LogsLevel
 from kafkalab.engine.telemetry.ring import CaptureSettings
 from kafkalab.engine.telemetry.rules import RuleState
@@ -32,7 +33,8 @@ KILL_WAIT_S: Final = 10.0
 EXIT_WAIT_S: Final = 2.0
 COMMAND_WAIT_S: Final = 5.0
 PAUSE_POLL_S: Final = 0.1
-CAPTURE_WAIT_S: Final = 0.5
+FLUSH_WAIT_S: Final = 0.5
+LAST_REPORT_WAIT_S: Final = 3.0
 _HAS_STOP_SIGNAL: Final = hasattr(signal, "SIGSTOP")
 
 
@@ -57,7 +59,7 @@ class ProcessRunner:
         self._is_end_ordered = False
         self._is_paused = False
         self._is_closing_logs = False
-        self._captures = spec.capture.of_clients
+        self._has_reported_all = False
 
     @property
     def pid(self) -> int | None:
@@ -101,10 +103,11 @@ class ProcessRunner:
             self.kill()
 
     def kill(self) -> None:
-        """SIGKILL, and wait for the process to be gone."""
+        """SIGKILL, and wait for the process to be gone. Its node stands still before that, so that its last report is complete."""
         self._is_end_ordered = True
         if self._child is not None and not self._gone.is_set():
-            self._save_telemetry()
+            if not self._is_paused and wait([self._call("pause", is_for_good=True)], LAST_REPORT_WAIT_S).done:
+                self._has_reported_all = True
             self._child.kill()
             if not self._gone.wait(KILL_WAIT_S):
                 _log.error("process %s of node %s outlives SIGKILL", self._child.pid, self.spec.node_id)
@@ -140,18 +143,12 @@ class ProcessRunner:
 
     def set_capture(self, settings: CaptureSettings) -> None:
         """Set which requests the node captures. A paused process is not waited for."""
-        self._captures = settings.of_clients
         self._set("set_capture", settings)
 
     def flush_telemetry(self) -> None:
         """Have the node report its levels and captured requests now. A paused process is not waited for."""
         if not self._is_paused:
             self._set("flush_telemetry")
-
-    def _save_telemetry(self) -> None:
-        """Before a signal: fetch the rows and levels that would stay in the process."""
-        if self._captures and self.is_alive and not self._is_paused:
-            wait([self._call("flush_telemetry")], CAPTURE_WAIT_S)
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call a function with the running node, in its process, and return its result."""
@@ -166,7 +163,8 @@ class ProcessRunner:
 
     def pause(self) -> None:
         """Stop the process; on Windows, which cannot, its event loop. Nothing is answered after this returns."""
-        self._save_telemetry()
+        if self.is_alive and not self._is_paused:
+            wait([self._call("flush_telemetry")], FLUSH_WAIT_S)
         self._is_paused = True
         if not _HAS_STOP_SIGNAL:
             wait([self._call("pause")], COMMAND_WAIT_S)
@@ -200,11 +198,14 @@ class ProcessRunner:
             self._pass_on(*value)
         elif kind == "capture":
             self._sink.capture(value)
+        elif kind == "tally":
+            self._sink.tally(value)
         elif kind == "matched":
             self._decide(*value)
         else:
             assert kind == "exit", kind
             self.failure, self.exit_signal = value
+            self._has_reported_all = True
 
     def _decide(self, question: int, rule_ids: tuple[int, ...]) -> None:
         assert self.referee is not None, "a node with rules has a host"
@@ -229,6 +230,8 @@ class ProcessRunner:
                 self.exit_signal = -status
             elif status > 0:
                 self.failure = self.failure or translatable("its process ended with exit status {status}").format(status=status)
+        if not self._has_reported_all and "broker" in self.spec.roles:
+            self._sink.tally(NodeReport(self.spec.node_id, time.monotonic() * 1000, has_gap=True))
         self._gone.set()
         if self.on_exit is not None:
             self.on_exit(self.failure)

@@ -23,7 +23,7 @@ from kafkalab.engine.cluster.remote.host_facts import HostFacts
 TELEMETRY_INTERVAL_S: Final = 0.025
 """The window reads telemetry thirty times a second."""
 
-CAPTURE_CALLS: Final = ("capture", "clear_requests", "clear_findings", "flush_telemetry", "read_requests")
+CAPTURE_CALLS: Final = ("capture", "clear_requests", "clear_findings", "flush_telemetry", "read_requests", "ledger", "clear_ledger")
 LOG_CALLS: Final = ("read_cells", "read_batch")
 HOST_CALLS: Final = frozenset(
     {

@@ -45,6 +45,7 @@ from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.command import Call
     from kafkalab.engine.cluster.snapshot import ClusterSnapshot
+    from kafkalab.engine.ledger.statement import TopicLedger
     from kafkalab.engine.log.cells import Cells
     from kafkalab.engine.log.pieces import LogPiece
 
@@ -257,6 +258,15 @@ class RemoteClusterHost(ForwardedCommands):
     def clear_findings(self) -> None:
         """Forget the findings, which arrive as a level."""
         self._ask("clear_findings")
+
+    def ledger(self, topic: str) -> TopicLedger:
+        """What has become of a topic's records until now."""
+        counts: TopicLedger = self._ask("ledger", topic)
+        return counts
+
+    def clear_ledger(self) -> None:
+        """Set all counts of the ledger to 0."""
+        self._ask("clear_ledger")
 
     def flush_telemetry(self) -> None:
         """Return when :attr:`hub` has the present levels of the running nodes."""

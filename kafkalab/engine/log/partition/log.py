@@ -299,6 +299,11 @@ class Log(LogFiles):
         except OSError as error:
             raise self._storage_error("reading", error) from error
 
+    def end_of_read(self, offset: int, size: int) -> int:
+        """The offset after the ``size`` bytes that :meth:`read` has just returned for ``offset``."""
+        segment, start = self._segments.position_of(offset)
+        return segment.offset_after(start + size)
+
     def last_stable_offset(self, high_watermark: int) -> int:
         """The start of the oldest transaction whose end is not committed yet; the high watermark without one."""
         offset = self.producer_state.last_stable_offset(high_watermark)

@@ -318,6 +318,19 @@ class Segment:
         relative = self.index.ceiling_offset(position)
         return None if relative is None else self.base_offset + relative
 
+    def offset_after(self, position: int) -> int:
+        """The offset after the batch that ends at ``position``."""
+        starts = self._starts
+        if starts and position > starts[0]:
+            return self._lasts[bisect_left(starts, position) - 1] + 1
+        indexed, start = self.index.floor_entry(position - 1)
+        offset = self.base_offset
+        for at, header in self.headers(start if start and self._is_batch(start, indexed) else 0, chunk_bytes=_SEARCH_BYTES):
+            offset = header.next_offset
+            if at + header.size_bytes >= position:
+                break
+        return offset
+
     def _floor_boundary(self, start: int, limit: int, min_one: bool) -> int:
         starts = self._starts
         if starts and start >= starts[0]:

@@ -147,19 +147,26 @@ class LogSegments(list[Segment]):
         # Most logs have none. Then the end offset of the bytes need not be found.
         with_any = [segment for segment in self[number:] if segment.transactions.entries]
         if with_any:
-            to_offset = self._upper_bound(number, offset, size, log_end_offset)
+            to_offset = self._upper_bound(offset, size, log_end_offset)
             for segment in with_any:
                 if segment.transactions.collect(offset, to_offset, found):
                     break
         return found
 
-    def _upper_bound(self, number: int, offset: int, size: int, log_end_offset: int) -> int:
-        """An offset after all batches in ``size`` bytes that were read at ``offset``."""
+    def position_of(self, offset: int) -> tuple[Segment, int]:
+        """Where a read at ``offset`` begins. Compaction may have removed the last batches of a segment."""
+        number = self.number_of(offset)
         segment = self[number]
         start = segment.locate(offset)
         while start >= segment.size and number + 1 < len(self):
             number += 1
             segment, start = self[number], 0
+        return segment, start
+
+    def _upper_bound(self, offset: int, size: int, log_end_offset: int) -> int:
+        """An offset after all batches in ``size`` bytes that were read at ``offset``."""
+        segment, start = self.position_of(offset)
+        number = self.number_of(segment.base_offset)
         bound = segment.upper_bound(start + size)
         if bound is not None:
             return bound

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from typing import Any, Final, cast
 
-from kafkalab.engine.server.tap import reset_of
+from kafkalab.engine.server.receipt import reset_of
 
 RECORD_BYTES_MAX: Final = 16_384
 ENCRYPTED_AT_ONCE_BYTES: Final = 262_144

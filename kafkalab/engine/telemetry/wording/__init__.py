@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.wording import clients, contact, faults, groups, logs, nodes, partitions, recorded, rules, settings
+from kafkalab.engine.telemetry.wording import clients, contact, faults, groups, ledger, logs, nodes, partitions, recorded, rules, settings
 from kafkalab.engine.telemetry.wording.voice import Voice, Wordings, Words
 
 WORDINGS: Final[Wordings] = {
@@ -17,6 +17,7 @@ WORDINGS: Final[Wordings] = {
     **contact.WORDINGS,
     **faults.WORDINGS,
     **groups.WORDINGS,
+    **ledger.WORDINGS,
     **logs.WORDINGS,
     **nodes.WORDINGS,
     **partitions.WORDINGS,

@@ -234,6 +234,9 @@ class _Nowhere(asyncio.Transport):
     def write(self, data: object) -> None:
         self.written.append(data)
 
+    def get_write_buffer_size(self) -> int:
+        return 0
+
     def is_closing(self) -> bool:
         return False
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 import tracemalloc
+from typing import Any
 
 from kafkalab.engine.capture.history import RequestHistory
 from kafkalab.engine.capture.packing import CapturedConnection, PackedRow, pack
@@ -82,7 +83,7 @@ def test_a_node_does_not_wait_for_a_host_that_does_not_read() -> None:
     sent: list[CapturedBatch] = []
     reads = threading.Event()
 
-    def send(batch: CapturedBatch) -> None:
+    def send(kind: str, batch: Any) -> None:
         reads.wait()
         sent.append(batch)
 

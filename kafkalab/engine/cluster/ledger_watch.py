@@ -1,0 +1,93 @@
+"""The thread that keeps a cluster's ledger up to date. It sleeps while the brokers report nothing."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import deque
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
+from kafkalab.engine.telemetry.levels import TopicKey
+
+if TYPE_CHECKING:
+    from kafkalab.engine.ledger.ledger import Ledger
+    from kafkalab.engine.ledger.statement import TopicLedger
+
+GATHER_S: Final = 0.05
+"""Brokers report at the same ticks. Without the fetches that it follows, a commit would look like a skip for a moment."""
+
+
+class LedgerWatch:
+    """Gives the brokers' reports to the ledger, and its conclusions to the hub."""
+
+    def __init__(self, hub: TelemetryHub) -> None:
+        self._hub = hub
+        self._lock = threading.Lock()
+        self._reports: deque[NodeReport] = deque()
+        self._has_news = threading.Event()
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(target=self._run, name="kafkalab-ledger", daemon=True)
+        self._ledger: Ledger | None = None
+        hub.on_tally = self._take
+
+    def start(self) -> None:
+        """The cluster starts."""
+        self._thread.start()
+
+    def stop(self) -> None:
+        """End the thread, after the nodes' last reports."""
+        self._stopping.set()
+        self._has_news.set()
+        if self._thread.is_alive():
+            self._thread.join()
+        self.settle()
+
+    def settle(self) -> None:
+        """Take in all reports so far."""
+        with self._lock:
+            if self._reports:
+                self._settle()
+
+    def knows(self, topic: str) -> bool:
+        """Whether the cluster has a topic, according to its active controller."""
+        return TopicKey(topic) in self._hub.levels()
+
+    def statement(self, topic: str) -> TopicLedger:
+        """A topic's counts, with all reports so far."""
+        with self._lock:
+            return self._settle().statement(topic)
+
+    def clear(self) -> None:
+        """Forget what clients have done until now."""
+        with self._lock:
+            if self._reports or self._ledger is not None:
+                self._settle().clear()
+                self._settle()
+
+    def _take(self, report: NodeReport) -> None:
+        self._reports.append(report)
+        self._has_news.set()
+
+    def _run(self) -> None:
+        while self._has_news.wait() and not self._stopping.wait(GATHER_S):
+            self._has_news.clear()
+            self.settle()
+            if self._stopping.is_set():
+                return
+
+    def _settle(self) -> Ledger:
+        if self._ledger is None:
+            # A cluster starts without it.
+            from kafkalab.engine.ledger.ledger import Ledger
+
+            self._ledger = Ledger()
+        for _ in range(len(self._reports)):
+            self._ledger.take(self._reports.popleft())
+        losses, levels = self._ledger.settle(time.time() * 1000)
+        for key, level in levels.items():
+            self._hub.level(key, level)
+        for loss in losses:
+            self._hub.emit(loss)
+        return self._ledger

@@ -1,0 +1,90 @@
+"""Which records the present leader of a partition has.
+
+Offsets are used again after a truncation, but never within a leader epoch. So epoch and offset name a record for good, and a
+leader has it if that epoch ends after that offset in its log (KIP-101).
+"""
+
+from __future__ import annotations
+
+import sys
+from collections import deque
+from typing import Final
+
+from kafkalab.engine.telemetry.ledger import LedgerStep
+from kafkalab.engine.telemetry.ledger_reports import LeaderLog
+
+OPEN_END: Final = sys.maxsize
+EPOCHS_KEPT_MAX: Final = 1_024
+
+
+class Lineage:
+    """The leader epochs of one partition. Brokers do not report the empty log with which it begins."""
+
+    def __init__(self) -> None:
+        self.leader = LedgerStep(leader_epoch=0)
+        """The start of the present leader."""
+        self.start_offset = 0
+        self.deleted_ms = -1.0
+        self._bounds: dict[int, tuple[int, int]] = {0: (0, OPEN_END)}
+        self._deleted: dict[int, int] = {}
+        """For each epoch, the offset before which retention or DeleteRecords has removed its records."""
+        self._successors: dict[int, LedgerStep] = {}
+        self._partings: deque[tuple[int, int]] = deque(maxlen=EPOCHS_KEPT_MAX)
+
+    def kept_end(self, leader_epoch: int) -> int:
+        """The records of an epoch are lost from this offset on."""
+        if leader_epoch > self.leader.leader_epoch:
+            return OPEN_END
+        return max(self._bounds.get(leader_epoch, (0, 0))[1], self._deleted.get(leader_epoch, 0))
+
+    def has(self, leader_epoch: int, offset: int) -> bool:
+        """Whether a record is in the log, or was until it was deleted on purpose."""
+        return offset < self.kept_end(leader_epoch)
+
+    def successor(self, leader_epoch: int) -> LedgerStep:
+        """The start of the leader with which an epoch got its present end."""
+        return self._successors.get(leader_epoch, self.leader)
+
+    def common_end(self, leader_epoch: int) -> int:
+        """Up to which offset the log of an earlier leader is the same as the present one."""
+        if leader_epoch >= self.leader.leader_epoch:
+            return OPEN_END
+        return min((offset for epoch, offset in self._partings if epoch > leader_epoch), default=OPEN_END)
+
+    def begin(self, node_id: int, log: LeaderLog) -> bool:
+        """Take a leader's log; returns whether it is that of a new leader."""
+        if log.leader_epoch <= self.leader.leader_epoch:
+            return False
+        entries = [(epoch, start) for epoch, start in log.epochs if epoch < log.leader_epoch]
+        # The report of a deletion can be the first of its epoch.
+        entries.append((log.leader_epoch, dict(log.epochs).get(log.leader_epoch, log.end_offset)))
+        ends = [start for _, start in entries[1:]] + [OPEN_END]
+        bounds = {epoch: (start, end) for (epoch, start), end in zip(entries, ends, strict=True)}
+        # A log has no epochs for what was deleted from it.
+        self._delete_before(log.start_offset, log.at_ms)
+        parting = max(
+            [log.start_offset, *(min(end, self._bounds[epoch][1]) for epoch, (_, end) in bounds.items() if epoch in self._bounds)]
+        )
+        self.leader = LedgerStep(log.at_ms, node_id, log.leader_epoch, parting)
+        for epoch, (_, end) in self._bounds.items():
+            if bounds.get(epoch, (0, 0))[1] < end:
+                self._successors[epoch] = self.leader
+        self._partings.append((log.leader_epoch, parting))
+        self._bounds = bounds
+        self.start_offset = log.start_offset
+        for by_epoch in (self._deleted, self._successors):
+            for epoch in sorted(by_epoch)[:-EPOCHS_KEPT_MAX]:
+                del by_epoch[epoch]
+        return True
+
+    def delete(self, log: LeaderLog) -> None:
+        """Take the start of a leader's log."""
+        if log.leader_epoch == self.leader.leader_epoch:
+            self._delete_before(log.start_offset, log.at_ms)
+
+    def _delete_before(self, offset: int, at_ms: float) -> None:
+        if offset > self.start_offset:
+            self.start_offset, self.deleted_ms = offset, at_ms
+            for epoch, (start, end) in self._bounds.items():
+                if start < offset:
+                    self._deleted[epoch] = max(self._deleted.get(epoch, 0), min(end, offset))

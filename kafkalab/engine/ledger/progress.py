@@ -1,0 +1,179 @@
+"""What one group was given of one partition."""
+
+from __future__ import annotations
+
+from array import array
+from bisect import bisect_left
+from collections import deque
+from collections.abc import Iterator
+from typing import Final
+
+from kafkalab.engine.ledger.lineage import Lineage
+from kafkalab.engine.ledger.spans import without
+from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerKind, LedgerLimit, LedgerStep
+from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, Place
+
+RANGES_MAX: Final = 256
+"""Of the ranges that a group was given, and of those that it was given again. Older ones stay in the counts."""
+MARKERS_MAX: Final = 16_384
+
+
+class Markers:
+    """The offsets of a partition's newest transaction markers, which are no records."""
+
+    def __init__(self) -> None:
+        self._offsets = array("q")
+
+    def add(self, offset: int) -> None:
+        """Take a new marker."""
+        self.truncate(offset)
+        self._offsets.append(offset)
+        if len(self._offsets) > MARKERS_MAX:
+            del self._offsets[: MARKERS_MAX // 4]
+
+    def truncate(self, offset: int) -> None:
+        """Forget the markers from an offset on."""
+        del self._offsets[bisect_left(self._offsets, offset) :]
+
+    def records(self, start: int, end: int) -> int:
+        """How many offsets of a range are no markers."""
+        return end - start - (bisect_left(self._offsets, end) - bisect_left(self._offsets, start))
+
+
+class Progress:
+    """The group has skipped what it was not given between its first position and its present one."""
+
+    def __init__(self, group: str, place: Place, lineage: Lineage, markers: Markers) -> None:
+        self.group = group
+        self.last_given: Given | None = None
+        self.last_commit: GroupOffset | None = None
+        """Until a fetch begins before it."""
+        self.limits: set[LedgerLimit] = set()
+        self.fetched_again = 0
+        self.is_reading = False
+        """Whether the group has an offset or has fetched. Tools also ask for the offsets of groups that do not exist."""
+        self._place = place
+        self._lineage = lineage
+        self._markers = markers
+        self._given: list[tuple[int, int]] = []
+        self._first_offset = -1
+        self._position = -1
+        self._jumps: dict[int, tuple[LedgerCause, LedgerStep, LedgerStep]] = {}
+        """By the offset at which the group went on."""
+        self._repeats: deque[LedgerEntry] = deque(maxlen=RANGES_MAX)
+        self._skipped_earlier = 0
+
+    def committed(self, fact: GroupOffset) -> None:
+        """Take the group's committed offset. Transactions commit unseen; a consumer that asks reveals it."""
+        if fact.offset < 0 or (self.last_commit is not None and self.last_commit.offset == fact.offset):
+            return
+        self.last_commit, self.is_reading = fact, True
+        if self._first_offset < 0:
+            self._first_offset = self._position = fact.offset
+
+    def gave(self, given: Given, *, is_new_consumer: bool) -> None:
+        """Take what fetches of the group have returned."""
+        start, end = given.start_offset, min(given.end_offset, self._lineage.common_end(given.leader_epoch))
+        step = LedgerStep(given.at_ms, given.connection[0], given.leader_epoch, start, given.client_id)
+        if start > self._position >= 0:
+            self._jumps[start] = self._jump(start, step)
+        for low, high in self._given:
+            if (low := max(low, start)) < (high := min(high, end)):
+                self._repeat(low, high, "new_consumer" if is_new_consumer else "seek", step, given.last_ms)
+        if self.last_commit is not None and start < self.last_commit.offset and given.order_ms > self.last_commit.order_ms:
+            self.last_commit = None
+        self.last_given, self.is_reading = given, True
+        if start < end:
+            self._first_offset = start if self._first_offset < 0 else min(self._first_offset, start)
+            self._position = end
+            self._add(start, end)
+
+    def truncate(self, offset: int) -> None:
+        """The offsets from this one on will be those of other records."""
+        self._given = [(low, min(high, offset)) for low, high in self._given if low < offset]
+        self._first_offset, self._position = min(self._first_offset, offset), min(self._position, offset)
+
+    def begin_anew(self, log_end: int) -> None:
+        """Keep the counts, and forget what the group was given: it is not known any more."""
+        self._skipped_earlier = self.skipped(log_end)[0]
+        self._given, self._jumps = [], {}
+        self._first_offset = self._position = -1
+        self.last_commit = None
+
+    def clear(self) -> None:
+        """Forget all but which consumer has fetched last."""
+        self.begin_anew(0)
+        self.fetched_again = self._skipped_earlier = 0
+        self.is_reading = False
+        self._repeats.clear()
+        self.limits.clear()
+
+    @property
+    def repeats(self) -> list[LedgerEntry]:
+        """The newest ranges that were fetched again."""
+        return list(self._repeats)
+
+    def is_ahead(self, offset: int) -> bool:
+        """Whether an offset is beyond all that the group was given."""
+        return not self._given or offset > self._given[-1][1]
+
+    def skipped(self, log_end: int) -> tuple[int, list[LedgerEntry]]:
+        """The count and the entries. Offsets that have no records yet are not skipped."""
+        entries = list(self._gaps(log_end))
+        return self._skipped_earlier + sum(entry.records for entry in entries), entries
+
+    def _gaps(self, log_end: int) -> Iterator[LedgerEntry]:
+        if self._first_offset < 0:
+            return
+        commit = self.last_commit
+        frontier = max(self._position, self._lineage.start_offset, -1 if commit is None else min(commit.offset, log_end))
+        for start, end in without(self._first_offset, frontier, self._given):
+            landing = min((offset for offset in self._jumps if offset >= end), default=None)
+            cause, step, other = self._jump(end, LedgerStep()) if landing is None else self._jumps[landing]
+            if records := self._markers.records(start, end):
+                yield self._entry("skipped", start, end, records, cause, step, other, step.at_ms)
+
+    def _jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
+        commit, lineage = self.last_commit, self._lineage
+        # After OFFSET_OUT_OF_RANGE a consumer may go on at the end of the log.
+        if offset <= lineage.start_offset or (self._position < lineage.start_offset and (commit is None or commit.offset < offset)):
+            deletion = LedgerStep(lineage.deleted_ms, lineage.leader.node_id, lineage.leader.leader_epoch, lineage.start_offset)
+            return "deleted", deletion, self._last_step
+        if commit is not None and commit.offset >= offset and (fetch.at_ms < 0 or commit.offset == offset):
+            return "commit", LedgerStep(commit.at_ms, commit.connection[0], -1, commit.offset, commit.client_id), self._last_step
+        return "seek", fetch, self._last_step
+
+    @property
+    def _last_step(self) -> LedgerStep:
+        last = self.last_given
+        return (
+            LedgerStep()
+            if last is None
+            else LedgerStep(last.last_ms, last.connection[0], last.leader_epoch, last.end_offset, last.client_id)
+        )
+
+    def _repeat(self, start: int, end: int, cause: LedgerCause, step: LedgerStep, last_ms: float) -> None:
+        records = self._markers.records(start, end)
+        self.fetched_again += records
+        if self._repeats and (last := self._repeats[-1]).end_offset == start == self._position:
+            self._repeats[-1] = last._replace(end_offset=end, records=last.records + records, last_ms=last_ms)
+        elif records:
+            self._repeats.append(self._entry("fetched_again", start, end, records, cause, step, self._last_step, last_ms))
+
+    def _add(self, start: int, end: int) -> None:
+        apart = [(low, high) for low, high in self._given if high < start or low > end]
+        touching = [(start, end), *((low, high) for low, high in self._given if high >= start and low <= end)]
+        self._given = sorted([*apart, (min(low for low, _ in touching), max(high for _, high in touching))])
+        if len(self._given) > RANGES_MAX:
+            first_offset = self._given[1][0]
+            self._skipped_earlier += sum(self._markers.records(*gap) for gap in without(self._first_offset, first_offset, self._given))
+            self._first_offset = first_offset
+            del self._given[0]
+            self.limits.add("bounds")
+        if len(self._jumps) > RANGES_MAX:
+            del self._jumps[next(iter(self._jumps))]
+
+    def _entry(
+        self, kind: LedgerKind, start: int, end: int, records: int, cause: LedgerCause, step: LedgerStep, other: LedgerStep, last_ms: float
+    ) -> LedgerEntry:
+        return LedgerEntry(kind, self._place.topic, self._place.partition, start, end, records, cause, step, other, last_ms, self.group)

@@ -1,0 +1,186 @@
+"""Finds the group for which a connection fetches a partition. A Fetch does not name it, and it goes to another broker.
+
+A connection belongs to the group
+
+* whose offset a client with the same client id has just asked for, as each consumer does before it reads;
+* whose consumer, with the same client id, has stopped at this offset when its connection or its leader changed; or
+* for which a client with the same client id commits what this connection was given.
+
+Fetches that fit none of these wait, since the report of the group's coordinator may come later.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from kafkalab.engine.ledger.lineage import Lineage
+from kafkalab.engine.ledger.progress import Markers, Progress
+from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset, Place
+
+GROUPS_MAX: Final = 128
+CONNECTIONS_MAX: Final = 256
+WAITING_MAX: Final = 64
+"""Of one partition: the groups, the questions and connections, and the runs that wait on one connection. The oldest give way."""
+SEEK_WITHIN_MS: Final = 30_000.0
+"""For this long after it has asked, a consumer may begin elsewhere than at the committed offset."""
+
+
+@dataclass(slots=True, eq=False)
+class Question:
+    """A client has asked for a group's offset."""
+
+    fact: GroupOffset
+    left_ms: float
+    is_used: bool = False
+    is_ambiguous: bool = False
+
+
+class PartitionReaders:
+    """The groups that read one partition."""
+
+    def __init__(self, place: Place, lineage: Lineage) -> None:
+        self.groups: dict[str, Progress] = {}
+        self.markers = Markers()
+        self.log_end = 0
+        self._place = place
+        self._lineage = lineage
+        self._questions: dict[tuple[str, str, bool], Question] = {}
+        """By client id, group, and whether it is the last one. The fetches that follow the one before may be reported late."""
+        self._bound: dict[ConnectionId, str | None] = {}
+        """None: one of several groups."""
+        self._waiting: dict[ConnectionId, deque[Given]] = {}
+
+    def take(self, fact: Given | GroupOffset, left: Mapping[ConnectionId, float]) -> None:
+        """Take facts in the order of their times. ``left`` is as for :meth:`clients_left`."""
+        if isinstance(fact, Given):
+            if fact.leader_epoch >= self._lineage.leader.leader_epoch:
+                self.log_end = max(self.log_end, fact.end_offset)
+            self._give(fact)
+            return
+        if fact.group not in self.groups:
+            self.groups[fact.group] = Progress(fact.group, self._place, self._lineage, self.markers)
+            _trim(self.groups, GROUPS_MAX)
+        key = (fact.client_id, fact.group, True)
+        if not fact.is_commit:
+            if (earlier := self._questions.pop(key, None)) is not None and not earlier.is_used:
+                earlier.left_ms = min(earlier.left_ms, fact.order_ms)
+                self._questions[fact.client_id, fact.group, False] = earlier
+            self._questions[key] = Question(fact, left.get(fact.connection, math.inf))
+            _trim(self._questions, CONNECTIONS_MAX)
+        if key not in self._questions or not self._questions[key].is_ambiguous:
+            self.groups[fact.group].committed(fact)
+
+    def clients_left(self, left: Mapping[ConnectionId, float]) -> None:
+        """Clients have closed these connections to coordinators, at these times."""
+        for question in self._questions.values():
+            question.left_ms = min(question.left_ms, left.get(question.fact.connection, math.inf))
+
+    def settle(self) -> None:
+        """Look again at the fetches that wait."""
+        for connection, waiting in list(self._waiting.items()):
+            if self._bind(waiting[0]) or self._bind_by_commit(waiting):
+                del self._waiting[connection]
+                for index, given in enumerate(waiting):
+                    self._count(given, is_new_consumer=not index)
+
+    def truncate(self, offset: int, log_end: int) -> None:
+        """A new leader's log is the same up to an offset."""
+        self.log_end = log_end
+        self.markers.truncate(offset)
+        for progress in self.groups.values():
+            progress.truncate(offset)
+
+    def clear(self) -> None:
+        """Forget what was given, but not which connection belongs to which group."""
+        self._waiting.clear()
+        for progress in self.groups.values():
+            progress.clear()
+
+    def _give(self, given: Given) -> None:
+        waiting = self._waiting.get(given.connection)
+        if waiting is None:
+            is_new_consumer = self._bind_by_question(given)
+            if is_new_consumer or given.connection in self._bound or self._bind_by_position(given):
+                self._count(given, is_new_consumer=is_new_consumer)
+            else:
+                self._waiting[given.connection] = deque([given], WAITING_MAX)
+                _trim(self._waiting, CONNECTIONS_MAX)
+        elif waiting[-1].end_offset == given.start_offset and waiting[-1].leader_epoch == given.leader_epoch:
+            waiting[-1] = waiting[-1]._replace(
+                end_offset=given.end_offset, last_start_offset=given.last_start_offset, last_ms=given.last_ms
+            )
+        else:
+            waiting.append(given)
+
+    def _count(self, given: Given, *, is_new_consumer: bool) -> None:
+        if (group := self._bound[given.connection]) in self.groups:
+            self.groups[group].gave(given, is_new_consumer=is_new_consumer)
+
+    def _bind(self, given: Given) -> bool:
+        return self._bind_by_question(given) or self._bind_by_position(given)
+
+    def _bind_by_question(self, given: Given) -> bool:
+        own = self._bound.get(given.connection)
+        asked = [
+            question
+            for (client_id, group, _), question in self._questions.items()
+            if client_id == given.client_id
+            and own in (None, group)
+            and not question.is_used
+            and question.fact.order_ms <= given.order_ms <= question.left_ms
+        ]
+        if own is None and given.connection in self._bound:
+            return False
+        exact = [question for question in asked if question.fact.offset == given.start_offset]
+        without_offset = [question for question in asked if question.fact.offset < self._lineage.start_offset]
+        fitting = exact or without_offset or [question for question in asked if given.order_ms - question.fact.order_ms < SEEK_WITHIN_MS]
+        if not fitting:
+            return False
+        if len(fitting) > 1:
+            for question in fitting:
+                question.is_ambiguous = True
+                if (progress := self.groups.get(question.fact.group)) is not None:
+                    progress.begin_anew(self.log_end)
+                    progress.limits.add("shared_client_id")
+        fitting[0].is_used = True
+        self._set(given.connection, None if fitting[0].is_ambiguous else fitting[0].fact.group)
+        return True
+
+    def _bind_by_position(self, given: Given) -> bool:
+        distances: list[tuple[int, str]] = []
+        for group, progress in self.groups.items():
+            last, question = progress.last_given, self._questions.get((given.client_id, group, True))
+            if last is None or last.client_id != given.client_id or (question is not None and question.left_ms < given.order_ms):
+                continue
+            position = min(last.end_offset, self._lineage.common_end(last.leader_epoch))
+            # Without a new leader, a fetch of the same records more probably is that of another client.
+            may_repeat = last.leader_epoch != given.leader_epoch and last.last_start_offset == given.start_offset
+            if may_repeat or given.start_offset == position:
+                distances.append((position - given.start_offset, group))
+        if distances:
+            self._set(given.connection, min(distances)[1])
+        return bool(distances)
+
+    def _bind_by_commit(self, waiting: deque[Given]) -> bool:
+        for group, progress in self.groups.items():
+            commit = progress.last_commit
+            if commit is None or not commit.is_commit or commit.client_id != waiting[0].client_id or not progress.is_ahead(commit.offset):
+                continue
+            if any(given.start_offset < commit.offset <= given.end_offset and given.order_ms <= commit.order_ms for given in waiting):
+                self._set(waiting[0].connection, group)
+                return True
+        return False
+
+    def _set(self, connection: ConnectionId, group: str | None) -> None:
+        self._bound.pop(connection, None)
+        self._bound[connection] = group
+        _trim(self._bound, CONNECTIONS_MAX)
+
+
+def _trim(entries: dict[Any, Any], size_max: int) -> None:
+    while len(entries) > size_max:
+        del entries[next(iter(entries))]

@@ -1,0 +1,298 @@
+"""Finds the retries among the batches that one client id has sent to one partition.
+
+A batch with a producer id is known by its sequence number. Others are compared record by record, because librdkafka puts the
+records of a retry into new batches. Equal records are one record sent twice only if the producer had a reason to send it again:
+
+* after an error, or on another connection after no answer, key, value and headers must be equal. Timestamps may differ, since
+  some clients set them anew;
+* on another connection after an unconfirmed success, or before a failed attempt that it has overtaken, the timestamp too.
+
+Reports of several brokers come in any order, so all attempts are matched anew when one arrives. Batches are decoded once, and only
+if one of these rules can apply to them.
+"""
+
+from __future__ import annotations
+
+import struct
+from bisect import bisect_left
+from collections import deque
+from collections.abc import Hashable, Iterator, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.record.batch import read_header, records_of
+from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Fate
+
+DECODED_BURST_MAX: Final = 200_000
+DECODED_PER_MS: Final = 20
+"""Records. Decoding and matching them takes about a tenth of a core, while batches keep failing."""
+ATTEMPT_BYTES: Final = 600
+PRINT_BYTES: Final = 120
+"""The memory of an attempt without its batch, and of one decoded record."""
+SETTLED_PRINTS_MAX: Final = 20_000
+"""Beyond this, attempts whose records wait for no retry are not matched again."""
+
+_Print = tuple[Hashable, int]
+"""What identifies a record, and its timestamp."""
+
+
+class Allowance:
+    """How many records may be decoded now."""
+
+    def __init__(self) -> None:
+        self._left = float(DECODED_BURST_MAX)
+        self._at_ms = 0.0
+
+    def refill(self, now_ms: float) -> None:
+        """Time has passed."""
+        if now_ms > self._at_ms:
+            self._left = min(DECODED_BURST_MAX, self._left + (now_ms - self._at_ms) * DECODED_PER_MS)
+            self._at_ms = now_ms
+
+    def take(self, records: int) -> bool:
+        """Whether there is enough for these."""
+        if records > self._left:
+            return False
+        self._left -= records
+        return True
+
+
+class Sent:
+    """An attempt, and what has been read from its batch."""
+
+    __slots__ = ("attempt", "first_timestamp", "has_failed", "is_idempotent", "last_timestamp", "origin", "prints", "records")
+
+    def __init__(self, attempt: Attempt) -> None:
+        header = read_header(attempt.batch)
+        self.attempt = attempt
+        self.has_failed = attempt.fate in (Fate.ERROR, Fate.NO_ANSWER)
+        self.records = header.record_count
+        self.first_timestamp, self.last_timestamp = header.base_timestamp, max(header.base_timestamp, header.max_timestamp)
+        self.is_idempotent = header.producer_id >= 0
+        self.prints: list[_Print | None] | None = None
+        """One for each record, or one for an idempotent batch. None in it: the record belongs to a case that is closed."""
+        if self.is_idempotent:
+            self.prints = [((header.producer_id, header.producer_epoch, header.base_sequence), 0)]
+        self.origin: tuple[ConnectionId, int, int, int] = (attempt.connection, attempt.number, 0, header.base_timestamp)
+        """Where its first record was first seen: connection, request, position in the batch; and that record's timestamp."""
+
+    @property
+    def size_bytes(self) -> int:
+        return ATTEMPT_BYTES + len(self.attempt.batch) + PRINT_BYTES * len(self.prints or ())
+
+    def decode(self, allowance: Allowance) -> None:
+        """Replace the batch by its prints, if that is possible."""
+        batch = self.attempt.batch
+        header = read_header(batch)
+        if header.size_bytes <= len(batch) and allowance.take(max(0, self.records)):
+            try:
+                self.prints = [(hash(record[2:]), record.timestamp) for record in records_of(batch, 0, header)]
+            except (ApiError, struct.error):
+                self.prints = []  # Only a refused batch can be invalid.
+            self.attempt = self.attempt._replace(batch=b"")
+
+
+class Copy(NamedTuple):
+    """One sending of a case's records."""
+
+    attempt: Attempt
+    offset: int
+    """-1 if it was not appended."""
+    overtaker: Attempt | None = None
+    """A batch that was first sent later, and appended earlier."""
+
+
+class Case(NamedTuple):
+    """Consecutive records with the same history, of which something has failed."""
+
+    records: int
+    is_idempotent: bool
+    copies: tuple[Copy, ...]
+
+
+_Record = list[tuple[Sent, int]]
+"""Each batch in which a record was sent, with its position there."""
+_Waiting = dict[Hashable, dict[ConnectionId, deque[_Record]]]
+
+
+class Retries:
+    """The recent attempts of one client id at one partition."""
+
+    def __init__(self) -> None:
+        self._sent: dict[tuple[ConnectionId, int], Sent] = {}
+        self._records: list[_Record] = []
+        self.size_bytes = 0
+        self.last_ms = 0.0
+        self.cases: list[Case] = []
+        """As of the last :meth:`match`. Further attempts can change them."""
+        self.is_incomplete = False
+        """A batch could not be compared, or was given up while its retry could still come."""
+
+    def __bool__(self) -> bool:
+        return bool(self._sent)
+
+    def add(self, attempt: Attempt) -> None:
+        """Take an attempt. :meth:`match` has to follow."""
+        sent = Sent(attempt)
+        if (known := self._sent.get((attempt.connection, attempt.number))) is not None and known.prints is not None:
+            sent.prints, sent.attempt = known.prints, attempt._replace(batch=b"")
+        self._sent[attempt.connection, attempt.number] = sent
+        self.last_ms = max(self.last_ms, attempt.order_ms)
+
+    def match(self, allowance: Allowance) -> None:
+        """Work out the cases."""
+        ordered = self._ordered()
+        self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not Fate.ACKNOWLEDGED for sent in ordered) else []
+        self.cases = list(_cases(self._records, ordered))
+        self.size_bytes = sum(sent.size_bytes for sent in ordered)
+
+    def close_settled(self) -> list[Case]:
+        """If matching has become dear, forget the oldest attempts up to the first that waits for a retry; returns their cases."""
+        ordered = self._ordered()
+        if sum(len(sent.prints or ()) for sent in ordered) <= SETTLED_PRINTS_MAX:
+            return []
+        waiting = {record[0][0] for record in self._records if record[-1][0].has_failed}
+        return self._close(ordered, next((at for at, sent in enumerate(ordered) if sent in waiting), len(ordered)))
+
+    def close_older_half(self) -> list[Case]:
+        """Make room; returns the cases that can no longer change."""
+        ordered = self._ordered()
+        count = (len(ordered) + 1) // 2
+        old = set(ordered[:count])
+        self.is_incomplete |= any(record[0][0] in old and record[-1][0].has_failed for record in self._records)
+        return self._close(ordered, count)
+
+    def _close(self, ordered: Sequence[Sent], count: int) -> list[Case]:
+        old = set(ordered[:count])
+        closed = [record for record in self._records if record[0][0] in old]
+        self._records = [record for record in self._records if record[0][0] not in old]
+        for record in closed:
+            for sent, index in record:
+                if sent.prints:
+                    sent.prints[index] = None
+        for sent in old:
+            del self._sent[sent.attempt.connection, sent.attempt.number]
+            self.size_bytes -= sent.size_bytes
+        self.cases = list(_cases(self._records, ordered))
+        return list(_cases(closed, ordered))
+
+    def _ordered(self) -> list[Sent]:
+        return sorted(self._sent.values(), key=_order)
+
+    def _link(self, ordered: Sequence[Sent], allowance: Allowance) -> list[_Record]:
+        """The records that were sent more than once, or have failed."""
+        everywhere, troubled = _Timestamps(ordered), _Timestamps([one for one in ordered if one.attempt.fate is not Fate.ACKNOWLEDGED])
+        failed: _Waiting = {}
+        succeeded: _Waiting = {}
+        records: list[_Record] = []
+        for sent in ordered:
+            is_unconfirmed = sent.attempt.fate is Fate.UNCONFIRMED
+            if not (sent.has_failed or failed or troubled.overlap(sent) or (is_unconfirmed and everywhere.overlap(sent))):
+                continue
+            if sent.prints is None:
+                sent.decode(allowance)
+            if sent.prints is None:
+                self.is_incomplete = True
+                records += [[(sent, 0)]] if sent.has_failed else []
+                continue
+            found: list[tuple[_Print, _Record]] = []
+            for index, one in enumerate(sent.prints):
+                if one is not None:
+                    record = _take(failed, one[0], sent) or _take(succeeded, one, sent)
+                    if record is None:
+                        records.append(record := [])
+                    record.append((sent, index))
+                    found.append((one, record))
+            # Only now: equal records in one batch are no retries of each other.
+            waiting = failed if sent.has_failed else succeeded
+            for one, record in found:
+                by_connection = waiting.setdefault(one[0] if sent.has_failed else one, {})
+                by_connection.setdefault(sent.attempt.connection, deque()).append(record)
+            if found:
+                sent.origin = _origin(found[0][1])
+        return [record for record in records if len(record) > 1 or record[0][0].has_failed]
+
+
+def _order(sent: Sent) -> tuple[float, ConnectionId, int]:
+    return sent.attempt[:3]
+
+
+class _Timestamps:
+    """The first and the last timestamp of some batches, by connection."""
+
+    def __init__(self, batches: Sequence[Sent]) -> None:
+        self._bounds: dict[ConnectionId, tuple[int, int]] = {}
+        for sent in batches:
+            first, last = self._bounds.get(sent.attempt.connection, (sent.first_timestamp, sent.last_timestamp))
+            self._bounds[sent.attempt.connection] = min(first, sent.first_timestamp), max(last, sent.last_timestamp)
+
+    def overlap(self, sent: Sent) -> bool:
+        """Whether another connection may have had one of this batch's records."""
+        return any(
+            first <= sent.last_timestamp and sent.first_timestamp <= last and connection != sent.attempt.connection
+            for connection, (first, last) in self._bounds.items()
+        )
+
+
+def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
+    """Remove and return the oldest equal record that this batch can repeat."""
+    by_connection = waiting.get(key)
+    for connection, queue in by_connection.items() if by_connection else ():
+        fate = queue[0][-1][0].attempt.fate
+        if sent.is_idempotent or fate is Fate.ERROR:
+            can_repeat = True
+        else:
+            # A client gives a connection up before it repeats what had no answer there.
+            can_repeat = connection != sent.attempt.connection and (fate is not Fate.ACKNOWLEDGED or sent.has_failed)
+        if can_repeat:
+            record = queue.popleft()
+            if not queue:
+                del waiting[key][connection]
+                if not waiting[key]:
+                    del waiting[key]
+            return record
+    return None
+
+
+def _origin(record: _Record) -> tuple[ConnectionId, int, int, int]:
+    sent, index = record[0]
+    one = sent.prints[index] if sent.prints else None
+    return sent.attempt.connection, sent.attempt.number, index, sent.first_timestamp if one is None else one[1]
+
+
+def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[Case]:
+    appended = [sent for sent in ordered if sent.attempt.offset >= 0] if records else []
+    at = 0
+    while at < len(records):
+        record, count = records[at], 1
+        while at + count < len(records) and records[at + count] == [(sent, index + count) for sent, index in record]:
+            count += 1
+        at += count
+        first = record[0][0]
+        if any(sent.attempt.offset >= 0 for sent, _ in record):
+            copies = tuple(
+                Copy(
+                    sent.attempt._replace(batch=b""),
+                    -1 if sent.attempt.offset < 0 else sent.attempt.offset + index,
+                    _overtaker(record, sent, appended),
+                )
+                for sent, index in record
+            )
+            yield Case(first.records if first.is_idempotent or first.prints is None else count, first.is_idempotent, copies)
+
+
+def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent]) -> Attempt | None:
+    """The last batch between a record's first attempt and its retry that the producer has made later.
+
+    Other connections may be those of another producer with this client id.
+    """
+    if retry.is_idempotent or retry.attempt.offset < 0:
+        return None
+    connections = {sent.attempt.connection for sent, _ in record}
+    origin = _origin(record)
+    between = appended[bisect_left(appended, _order(record[0][0]), key=_order) : bisect_left(appended, _order(retry), key=_order)]
+    for sent in reversed(between):
+        is_later = sent.origin[1:3] > origin[1:3] if sent.origin[0] == origin[0] else sent.origin[3] > origin[3]
+        if is_later and sent.attempt.connection in connections:
+            return sent.attempt._replace(batch=b"")
+    return None

@@ -1,0 +1,121 @@
+"""A growing set of offsets in bounded memory."""
+
+from __future__ import annotations
+
+from array import array
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from operator import sub
+from typing import NamedTuple
+
+
+class Span(NamedTuple):
+    """Offsets from ``start`` up to but not including ``end``, of which ``size`` are in the set."""
+
+    start: int
+    end: int
+    size: int
+    at_ms: int
+
+
+class Spans:
+    """Disjoint spans in their order. Old ones are merged; across a gap that keeps how many offsets they have, but not which."""
+
+    __slots__ = ("_ends", "_sizes", "_starts", "_times", "size")
+
+    def __init__(self) -> None:
+        self._starts, self._ends, self._sizes, self._times = array("q"), array("q"), array("q"), array("q")
+        self.size = 0
+
+    def __len__(self) -> int:
+        return len(self._starts)
+
+    @property
+    def end(self) -> int:
+        """The offset after the last one; 0 without any."""
+        return self._ends[-1] if self._ends else 0
+
+    @property
+    def whole(self) -> Span:
+        """All as one. There must be some."""
+        return Span(self._starts[0], self._ends[-1], self.size, self._times[0])
+
+    def add(self, runs: Sequence[int]) -> int:
+        """Add runs in their order, each as start, end and time; returns how many offsets are new."""
+        starts, ends, times = runs[0::3], runs[1::3], runs[2::3]
+        before = self.size
+        if starts[0] >= self.end:
+            sizes = list(map(sub, ends, starts))
+            self._starts.extend(starts)
+            self._ends.extend(ends)
+            self._sizes.extend(sizes)
+            self._times.extend(times)
+            self.size += sum(sizes)
+        else:
+            for start, end, at_ms in zip(starts, ends, times, strict=True):
+                self._insert(start, end, at_ms)
+        return self.size - before
+
+    def _insert(self, start: int, end: int, at_ms: int) -> None:
+        """Add the parts of a run that no span covers. An idempotent retry is acknowledged with the offsets of the first copy."""
+        at = bisect_right(self._ends, start)
+        while start < end:
+            until = min(end, self._starts[at]) if at < len(self) else end
+            if start < until:
+                for column, value in zip(self._columns, (start, until, until - start, at_ms), strict=True):
+                    column.insert(at, value)
+                self.size += until - start
+            start = self._ends[at]
+            at += 1
+
+    @property
+    def _columns(self) -> tuple[array[int], ...]:
+        return self._starts, self._ends, self._sizes, self._times
+
+    def since(self, offset: int) -> Iterator[Span]:
+        """The spans from an offset on, with adjacent ones joined. One that it cuts has the least size that is certain."""
+        joined: Span | None = None
+        for at in range(bisect_right(self._ends, offset), len(self)):
+            start, end, size = self._starts[at], self._ends[at], self._sizes[at]
+            if start < offset:
+                start, size = offset, max(0, size - (offset - start))
+            if joined is not None and joined.end == start and joined.size + size == end - joined.start:
+                joined = Span(joined.start, end, joined.size + size, joined.at_ms)
+                continue
+            if joined is not None:
+                yield joined
+            joined = Span(start, end, size, self._times[at])
+        if joined is not None:
+            yield joined
+
+    def is_vague_at(self, offset: int) -> bool:
+        """Whether it is unknown how many offsets are before this one."""
+        at = bisect_right(self._ends, offset)
+        return at < len(self) and self._starts[at] < offset and self._sizes[at] < self._ends[at] - self._starts[at]
+
+    def shrink(self, spans_max: int) -> None:
+        """Merge old spans: those without a gap, and if that does not halve their number, pairs too."""
+        old = len(self) - spans_max // 2
+        merged: list[list[int]] = []
+        for start, end, size, at_ms in zip(*(column[:old] for column in self._columns), strict=True):
+            if merged and merged[-1][2] + size == end - merged[-1][0]:
+                merged[-1][1:3] = end, merged[-1][2] + size
+            else:
+                merged.append([start, end, size, at_ms])
+        while len(merged) > max(1, spans_max // 4):
+            pairs = [merged[at : at + 2] for at in range(0, len(merged), 2)]
+            merged = [[pair[0][0], pair[-1][1], sum(one[2] for one in pair), pair[0][3]] for pair in pairs]
+        for column, values in zip(self._columns, zip(*merged, strict=True), strict=True):
+            column[:old] = array("q", values)
+
+
+def without(start: int, end: int, ranges: Sequence[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """The parts of a range that are in none of some sorted ranges."""
+    for low, high in ranges:
+        if low >= end:
+            break
+        if start < low:
+            yield start, low
+        start = max(start, high)
+    if start < end:
+        yield start, end

@@ -1,0 +1,98 @@
+"""What a case of failed attempts means for the counts, given which of its copies the leader has."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from kafkalab.engine.ledger.lineage import Lineage
+from kafkalab.engine.ledger.retries import Case, Copy
+from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerKind, LedgerStep
+from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate
+
+
+class CaseVerdict(NamedTuple):
+    """The entries of a case, and the corrections to what the brokers have reported as acknowledged, each as epoch and offset."""
+
+    entries: list[LedgerEntry]
+    unheard: list[tuple[int, int]]
+    """Copies whose success the producer has not read: it has sent them again."""
+    excused: list[tuple[int, int]]
+    """Copies that are gone, but no loss."""
+
+
+def judge(case: Case, lineage: Lineage) -> CaseVerdict:
+    """Judge a case. The copies of an idempotent batch have one position."""
+    positions: dict[tuple[int, int], Copy] = {}
+    for copy in case.copies:
+        if copy.offset >= 0:
+            positions.setdefault(_position(copy), copy)
+    present = sorted((copy for position, copy in positions.items() if lineage.has(*position)), key=lambda copy: copy.offset)
+    reported = [copy for copy in case.copies if copy.attempt.fate in (Fate.ACKNOWLEDGED, Fate.UNCONFIRMED)]
+    heard = {_position(copy) for copy in reported if copy.attempt.fate is Fate.ACKNOWLEDGED or copy is case.copies[-1]}
+    counted = sorted({_position(copy) for copy in reported})
+    lost = max(heard) if heard and not present else None
+    failure = next((copy.attempt for copy in case.copies if copy.attempt.fate is not Fate.ACKNOWLEDGED), case.copies[0].attempt)
+
+    entries: list[LedgerEntry] = []
+    if present:
+        first = present[0]
+        own_failure = failure if first.attempt.fate is Fate.ACKNOWLEDGED else first.attempt
+        if not heard:
+            entries.append(_entry("in_doubt", case, first, LedgerStep(), own_failure))
+        entries += [_entry("duplicated", case, copy, _step(first.attempt, first.offset), own_failure) for copy in present[1:]]
+        overtaker = first.overtaker
+        if overtaker is not None and overtaker.offset < first.offset and lineage.has(overtaker.leader_epoch, overtaker.offset):
+            entries.append(_entry("reordered", case, first, _step(overtaker, overtaker.offset), failure))
+    return CaseVerdict(
+        entries,
+        unheard=[position for position in counted if position not in heard],
+        excused=[position for position in counted if position != lost and not lineage.has(*position)],
+    )
+
+
+def joined(entries: Iterable[LedgerEntry]) -> list[LedgerEntry]:
+    """The entries with those that continue one another as one."""
+    result: list[LedgerEntry] = []
+    for entry in sorted(entries, key=lambda one: (one.kind, one.start_offset)):
+        if result and _continues(result[-1], entry):
+            result[-1] = result[-1]._replace(end_offset=entry.end_offset, records=result[-1].records + entry.records, last_ms=entry.last_ms)
+        else:
+            result.append(entry)
+    return result
+
+
+def _continues(last: LedgerEntry, entry: LedgerEntry) -> bool:
+    def facts(one: LedgerEntry) -> tuple[object, ...]:
+        distance = one.start_offset - one.other.offset if one.kind == "duplicated" else 0
+        return one.kind, one.cause, one.error, one.client_id, one.step.leader_epoch, one.other.leader_epoch, distance
+
+    return last.end_offset == entry.start_offset and facts(last) == facts(entry)
+
+
+def _position(copy: Copy) -> tuple[int, int]:
+    return copy.attempt.leader_epoch, copy.offset
+
+
+def _step(attempt: Attempt, offset: int) -> LedgerStep:
+    return LedgerStep(attempt.at_ms, attempt.connection[0], attempt.leader_epoch, offset, attempt.client_id)
+
+
+def _entry(kind: LedgerKind, case: Case, copy: Copy, other: LedgerStep, failure: Attempt) -> LedgerEntry:
+    attempt = copy.attempt
+    return LedgerEntry(
+        kind,
+        attempt.place.topic,
+        attempt.place.partition,
+        copy.offset,
+        copy.offset + case.records,
+        case.records,
+        "error" if failure.fate is Fate.ERROR else "no_answer",
+        _step(attempt, copy.offset),
+        other,
+        last_ms=attempt.at_ms,
+        acks=attempt.acks,
+        is_idempotent=case.is_idempotent,
+        error=failure.error,
+        failed_ms=failure.answered_ms,
+    )

@@ -1,0 +1,175 @@
+"""The producers' side of one partition: what was acknowledged, and what has become of it."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Final
+
+from kafkalab.engine.ledger.lineage import Lineage
+from kafkalab.engine.ledger.retries import Case, Retries
+from kafkalab.engine.ledger.spans import Spans, without
+from kafkalab.engine.ledger.verdicts import joined, judge
+from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerLimit, LedgerStep
+from kafkalab.engine.telemetry.ledger_reports import Place, Written
+
+STREAMS_MAX: Final = 256
+CASES_MAX: Final = 1_000
+"""Of one partition. Older ones stay in the counts as they were last judged."""
+
+Tally = Counter[tuple[str, str]]
+"""Records by client id and name of the count."""
+_Ranges = defaultdict[tuple[str, int], list[tuple[int, int]]]
+"""By client id and leader epoch."""
+
+
+@dataclass(slots=True, eq=False)
+class _Stream:
+    """What one client id has written in one leader epoch, with one value of acks."""
+
+    client_id: str
+    leader_epoch: int
+    acks: int
+    node_id: int
+    is_idempotent: bool
+    last_ms: float = 0.0
+    spans: Spans = field(default_factory=Spans)
+
+
+class PartitionWrites:
+    """Call :meth:`settle` before reading the attributes."""
+
+    def __init__(self, place: Place, lineage: Lineage) -> None:
+        self.retries: dict[str, Retries] = {}
+        self.tally: Tally = Counter()
+        self.entries: list[LedgerEntry] = []
+        self.limits: set[tuple[str, LedgerLimit]] = set()
+        self.is_shaken = False
+        """Something has happened that can change more than the number of acknowledged records."""
+        self._place = place
+        self._lineage = lineage
+        self._streams: dict[tuple[str, int, int], _Stream] = {}
+        self._cases: list[Case] = []
+        self._final: Tally = Counter()
+        """The counts that no judgement changes."""
+        self._judged: Tally = Counter()
+        self._unheard: _Ranges = defaultdict(list)
+        self._forgotten_ends: dict[str, int] = {}
+
+    @property
+    def stream_count(self) -> int:
+        return len(self._streams)
+
+    def add(self, node_id: int, written: Written, spans_max: int) -> None:
+        """Take records that were acknowledged, or sent with acks=0."""
+        key = (written.client_id, written.leader_epoch, written.acks)
+        stream = self._streams.get(key)
+        if stream is None:
+            stream = self._streams[key] = _Stream(*key, node_id, written.is_idempotent)
+        stream.last_ms = max(stream.last_ms, written.last_ms)
+        added = stream.spans.add(written.runs)
+        if len(stream.spans) > spans_max:
+            stream.spans.shrink(spans_max)
+        if written.acks:
+            self._final[stream.client_id, "acknowledged"] += added
+        else:
+            self.limits.add((stream.client_id, "acks_0"))
+        self.is_shaken |= not written.acks or stream.spans.end > self._lineage.kept_end(stream.leader_epoch)
+        if len(self._streams) > STREAMS_MAX:
+            self._forget_stream()
+
+    def _forget_stream(self) -> None:
+        key, stream = min(self._streams.items(), key=lambda item: item[1].last_ms)
+        for entry in self._entries_of(stream, ()):
+            self._final[stream.client_id, entry.kind] += entry.records
+        self._forgotten_ends[stream.client_id] = max(self._forgotten_ends.get(stream.client_id, 0), stream.spans.end)
+        del self._streams[key]
+        self.is_shaken = True
+
+    def close(self, cases: list[Case]) -> None:
+        """Keep cases that no further attempt changes."""
+        self._cases += cases
+        for case in self._cases[:-CASES_MAX]:
+            verdict, client_id = judge(case, self._lineage), case.copies[0].attempt.client_id
+            self._final[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
+            self._final[client_id, "lost"] -= case.records * len(verdict.excused)
+            for entry in verdict.entries:
+                self._final[client_id, entry.kind] += entry.records
+            self._forgotten_ends[client_id] = max(self._forgotten_ends.get(client_id, 0), *(copy.offset + 1 for copy in case.copies))
+        del self._cases[:-CASES_MAX]
+        self.is_shaken |= bool(cases)
+
+    def new_leader(self) -> None:
+        """The lineage has changed."""
+        self.is_shaken = True
+        self.limits.update((client_id, "bounds") for client_id, end in self._forgotten_ends.items() if end > self._lineage.leader.offset)
+
+    def settle(self) -> None:
+        """Bring counts and entries up to date."""
+        if self.is_shaken:
+            self.is_shaken = False
+            self._judge()
+        self.tally = self._final.copy()
+        self.tally.update(self._judged)
+
+    def acknowledged(self) -> Iterator[tuple[str, int, int]]:
+        """Client id, start and end of each acknowledged range that is still known."""
+        for stream in self._streams.values():
+            unheard = sorted(self._unheard.get((stream.client_id, stream.leader_epoch), ()))
+            for span in stream.spans.since(0) if stream.acks else ():
+                for start, end in without(span.start, span.end, unheard):
+                    yield stream.client_id, start, end
+
+    def _judge(self) -> None:
+        entries: list[LedgerEntry] = []
+        excused: _Ranges = defaultdict(list)
+        self._judged, self._unheard = Counter(), defaultdict(list)
+        for case in (*self._cases, *(case for retries in self.retries.values() for case in retries.cases)):
+            verdict, client_id = judge(case, self._lineage), case.copies[0].attempt.client_id
+            entries += verdict.entries
+            self._judged[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
+            for ranges, positions in ((excused, verdict.excused), (self._unheard, verdict.unheard)):
+                for epoch, offset in positions:
+                    ranges[client_id, epoch].append((offset, offset + case.records))
+        self.entries = joined(entries)
+        for stream in self._streams.values():
+            self.entries += self._entries_of(stream, tuple(sorted(excused.get((stream.client_id, stream.leader_epoch), ()))))
+        for entry in self.entries:
+            self._judged[entry.client_id, entry.kind] += entry.records
+
+    def _entries_of(self, stream: _Stream, excused: tuple[tuple[int, int], ...]) -> Iterator[LedgerEntry]:
+        spans, cut = stream.spans, self._lineage.kept_end(stream.leader_epoch)
+        if spans.is_vague_at(cut):
+            self.limits.add((stream.client_id, "bounds"))
+        if not stream.acks:
+            whole = spans.whole
+            if kept := whole.size - sum(span.size for span in spans.since(cut)):
+                yield self._entry(stream, whole.start, min(whole.end, cut), kept, whole.at_ms)
+            return
+        for span in spans.since(cut):
+            parts = list(without(span.start, span.end, excused))
+            if span.size == span.end - span.start:
+                yield from (self._entry(stream, start, end, end - start, span.at_ms) for start, end in parts)
+            elif (records := span.size - (span.end - span.start - sum(end - start for start, end in parts))) > 0:
+                yield self._entry(stream, span.start, span.end, records, span.at_ms)
+
+    def _entry(self, stream: _Stream, start: int, end: int, records: int, at_ms: float) -> LedgerEntry:
+        successor = self._lineage.successor(stream.leader_epoch)
+        cause: LedgerCause = "unreplicated" if stream.acks == 1 else "incomplete_leader"
+        if successor.node_id == stream.node_id:
+            cause = "not_on_disk"
+        return LedgerEntry(
+            "lost" if stream.acks else "in_doubt",
+            self._place.topic,
+            self._place.partition,
+            start,
+            end,
+            records,
+            cause if stream.acks else "acks_0",
+            LedgerStep(float(at_ms), stream.node_id, stream.leader_epoch, start, stream.client_id),
+            successor if stream.acks else LedgerStep(),
+            last_ms=stream.last_ms,
+            acks=stream.acks,
+            is_idempotent=stream.is_idempotent,
+        )

@@ -1,0 +1,371 @@
+"""What the answers on one connection mean for the ledger.
+
+An answer costs one entry in a list. The entries are folded into runs of offsets when it is known that they were delivered.
+Batches themselves are reported only if they have failed, or if they may be retries: a producer repeats a batch right after an error,
+on a new connection, or to a new leader.
+"""
+
+from __future__ import annotations
+
+import uuid
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, Final, Protocol
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.ids import INTERNAL_TOPICS
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import HEADER_BYTES, MAGIC, read_header
+from kafkalab.engine.replica.delayed_produce import ProduceResult, StoredBatch
+from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
+from kafkalab.engine.replica.partition import HostedPartition
+from kafkalab.engine.server.ledger_draft import ReportDraft, place_of
+from kafkalab.engine.server.receipt import Receipt, Sender
+from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate, Given, GroupOffset, Place, Written
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
+
+ACCOUNTED_APIS: Final = frozenset({ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.OFFSET_COMMIT, ApiKey.OFFSET_FETCH, ApiKey.DELETE_GROUPS})
+FOLD_ANSWERS: Final = 128
+FOLD_BYTES: Final = 1 << 20
+"""Answers hold their batches, so they are folded after this many requests or bytes."""
+LAST_ANSWERS_MIN: Final = 5
+LAST_ANSWERS_MAX: Final = 64
+LAST_ANSWERS_MS: Final = 5_000.0
+"""The delivered answers that a client may not have read when its connection breaks. Java has five requests in flight."""
+UNSENT_MS: Final = 500.0
+"""A producer whose answer has not left for this long may give up and retry before the connection is seen to end."""
+FIRST_BATCHES: Final = 6
+"""Reported of each partition on a new connection: a retry can overtake the request that it repeats."""
+WATCHED_BATCHES: Final = 512
+WATCHED_UNIT_BITS: Final = 14
+"""Reported where retries are likely. A batch counts once more for each 16 KiB, so these are about 8 MiB."""
+
+_PRODUCE: Final = ApiKey.PRODUCE
+_Answer = tuple[int, int, float, Sequence[ProduceResult]]
+"""The connection's bytes up to its end, the number of its request, its time, and its results."""
+_Fetched = tuple[int, float, list[tuple[HostedPartition, int, int, int]]]
+"""Bytes and time as above, and each partition with its leader epoch and the start and end of the records."""
+
+
+class AccountedConnection(Sender, Protocol):
+    """What an account needs of its connection."""
+
+    client_id: str
+    accepted_ms: float
+    last_active_ms: float
+    receipt: Receipt
+
+    @property
+    def request(self) -> RequestContext | None: ...
+
+
+class _Lane:
+    """The records that a connection has written to a partition in one leader epoch, since the last report."""
+
+    __slots__ = ("acks", "end", "is_idempotent", "last_ms", "leader_epoch", "partition", "runs", "watch")
+
+    def __init__(self, batch: StoredBatch, watch: int) -> None:
+        self.partition, self.leader_epoch, self.acks, _, records, self.last_ms = batch
+        self.is_idempotent = read_header(records).producer_id >= 0
+        self.watch = watch
+        self.runs: list[int] = []
+        self.end = -1
+
+
+class LedgerAccount:
+    """The account of one connection. ``on_changed`` has :meth:`collect` called with the next report."""
+
+    def __init__(self, draft: ReportDraft, connection: AccountedConnection, on_changed: Callable[[LedgerAccount], None]) -> None:
+        self.is_changed = False
+        self._draft = draft
+        self._on_changed = on_changed
+        self._connection = connection
+        self._stats = connection.info.stats
+        self._id = (draft.node_id, connection.info.id, connection.accepted_ms)
+        self._answers: list[_Answer] = []
+        self._last_answers: deque[_Answer] = deque(maxlen=LAST_ANSWERS_MAX)
+        self._fold_at_count = FOLD_ANSWERS
+        self._fold_at_bytes = FOLD_BYTES
+        self._doubted_number = -1
+        """Requests up to this one were reported as unanswered."""
+        self._lanes: dict[tuple[str, int], _Lane] = {}
+        self._fetches: list[_Fetched] = []
+        self._has_asked = False
+        self._is_closed = False
+        self._is_broken = True
+        """Unless the client has closed it in order."""
+
+    # --- told by the connection ------------------------------------------------------------------
+
+    def answered(self, ctx: RequestContext, body: Any, has_errors: bool, is_written: bool) -> None:
+        """A request of one of :data:`ACCOUNTED_APIS` has ended."""
+        if ctx.api_key is _PRODUCE:
+            stats, results = self._stats, ctx.appended
+            if has_errors or not is_written:
+                results = self._sort_out(ctx, body if is_written else None)
+            answers = self._answers
+            answers.append((stats.bytes_out, stats.requests, self._connection.last_active_ms, results))
+            if len(answers) >= self._fold_at_count or stats.bytes_in >= self._fold_at_bytes:
+                self._fold()
+        elif ctx.api_key is ApiKey.FETCH:
+            if ctx.fetched is None or not is_written or ctx.client_id.startswith(OWN_CLIENT_PREFIXES):
+                return
+            self._note_fetch(*ctx.fetched, body if has_errors else {})
+        elif isinstance(body, Mapping) and ctx.request is not None:
+            self._note_groups(ctx, body)
+        if not self.is_changed:
+            self._on_changed(self)
+
+    def closed(self, *, is_by_client: bool) -> None:
+        """Nothing more reaches the client."""
+        if self._is_closed:
+            return
+        self._is_closed = True
+        self._is_broken = self._connection.receipt.is_reset or not is_by_client
+        if self._has_asked and is_by_client:
+            self._draft.left.append((self._id, self._draft.clock.now_ms()))
+        if self._has_asked or self._connection.request is not None:
+            self._on_changed(self)
+
+    # --- asked by the node -----------------------------------------------------------------------
+
+    def collect(self, now_ms: float, *, is_last: bool) -> bool:
+        """Add all that is known to the report; returns whether something has to be looked at again.
+
+        :param is_last: the node ends.
+        """
+        self._fold()
+        is_over = is_last or self._is_closed
+        self._collect_fetches(is_over=is_over)
+        for _, number, answered_ms, results in self._answers:
+            if number > self._doubted_number and (is_over or answered_ms < now_ms - UNSENT_MS):
+                self._doubted_number = number
+                self._report_all(results, number, Fate.NO_ANSWER, answered_ms)
+        if is_over:
+            self._end(now_ms)
+        for lane in self._lanes.values():
+            self._report_lane(lane)
+        if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
+            self._last_answers.clear()
+        return bool(self._answers or self._last_answers or self._fetches)
+
+    def _end(self, now_ms: float) -> None:
+        self._answers.clear()
+        ctx = self._connection.request
+        if ctx is not None and ctx.api_key is _PRODUCE and (unanswered := self._sort_out(ctx, None)):
+            self._answers.append((0, self._stats.requests, now_ms, unanswered))
+            self._fold()
+        for _, number, answered_ms, results in self._last_answers if self._is_broken else ():
+            if answered_ms >= now_ms - LAST_ANSWERS_MS:
+                self._report_all(results, number, Fate.UNCONFIRMED, answered_ms)
+        self._last_answers.clear()
+
+    # --- writes ----------------------------------------------------------------------------------
+
+    def _fold(self) -> None:
+        """Turn the delivered answers into runs."""
+        answers, lanes, stats = self._answers, self._lanes, self._stats
+        delivered = self._connection.receipt.delivered_bytes(self._connection) if answers else 0
+        count = len(answers) if answers and answers[-1][0] <= delivered else sum(answer[0] <= delivered for answer in answers)
+        folded, self._answers = answers[:count], answers[count:]
+        wall_offset_ms, doubted = self._draft.wall_offset_ms(), self._doubted_number
+        for _, number, answered_ms, results in folded:
+            for result in results:
+                batch = result.batch
+                if batch is None:
+                    continue
+                partition, leader_epoch, acks, info, records, at_ms = batch
+                start = info.first_offset
+                lane = lanes.get(partition.topic_partition)
+                if (
+                    lane is None
+                    or lane.leader_epoch != leader_epoch
+                    or lane.partition is not partition
+                    or lane.acks != acks
+                    or start < lane.end
+                ):
+                    lane = self._new_lane(batch)
+                if start == lane.end:
+                    lane.runs[-2] = lane.end = info.last_offset + 1
+                else:
+                    lane.end = info.last_offset + 1
+                    lane.runs += (start, lane.end, int(at_ms + wall_offset_ms))
+                lane.last_ms = at_ms
+                if lane.watch > 0 or number <= doubted:
+                    lane.watch -= 1 + (len(records) >> WATCHED_UNIT_BITS if lane.watch > FIRST_BATCHES else 0)
+                    self._report(batch, number, Fate.ACKNOWLEDGED, answered_ms)
+        is_large = stats.bytes_in >= self._fold_at_bytes and count < LAST_ANSWERS_MAX
+        self._last_answers += folded
+        while is_large and len(self._last_answers) > max(count, LAST_ANSWERS_MIN):
+            self._last_answers.popleft()
+        self._fold_at_count, self._fold_at_bytes = len(self._answers) + FOLD_ANSWERS, stats.bytes_in + FOLD_BYTES
+
+    def _new_lane(self, batch: StoredBatch) -> _Lane:
+        """The repeat of an idempotent batch gets one too if its offsets are out of order."""
+        partition, leader_epoch, acks = batch[:3]
+        key = partition.topic_partition
+        self._drop_lane(key)
+        is_known = self._draft.meet(self._connection.client_id, key)
+        lane = self._lanes[key] = _Lane(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
+        return lane
+
+    def _drop_lane(self, key: tuple[str, int]) -> None:
+        if (lane := self._lanes.pop(key, None)) is not None:
+            self._report_lane(lane)
+
+    def _report_lane(self, lane: _Lane) -> None:
+        if lane.runs:
+            place, last_ms = place_of(lane.partition), lane.last_ms + self._draft.wall_offset_ms()
+            written = Written(place, lane.leader_epoch, self._connection.client_id, lane.acks, lane.is_idempotent, lane.runs, last_ms)
+            self._draft.written.append(written)
+            lane.runs, lane.end = [], -1
+
+    def _sort_out(self, ctx: RequestContext, body: Any) -> list[ProduceResult]:
+        """Report the batches that have got an error, or no answer; returns the results of the others."""
+        stored: dict[tuple[str, int], ProduceResult]
+        stored = {result.batch[0].topic_partition: result for result in ctx.appended if result.batch is not None}
+        if ctx.request is None or ctx.request.acks == 0:
+            return list(stored.values())
+        self._fold()
+        errors = {} if body is None else self._errors(body, "partition_responses", "index")
+        now_ms, number = self._draft.clock.now_ms(), self._stats.requests
+        for topic in ctx.request.topic_data:
+            name = self._name(getattr(topic, "name", ""), topic.topic_id)
+            for part in topic.partition_data:
+                key, error = (name, part.index), errors.get((name, part.index))
+                if body is not None and error is None:
+                    continue
+                fate = Fate.NO_ANSWER if error is None else Fate.ERROR
+                if (result := stored.pop(key, None)) is not None and result.batch is not None:
+                    self._report(result.batch, number, fate, now_ms, error)
+                elif (error is None or error.retriable) and _can_be_reordered(part.records) and (place := self._draft.place(*key)):
+                    self._attempt(now_ms, number, place, ctx.request.acks, fate, error, -1, -1, now_ms, part.records)
+                else:
+                    continue
+                self._drop_lane(key)
+                self._draft.meet(self._connection.client_id, key)
+        return list(stored.values())
+
+    def _report_all(self, results: Sequence[ProduceResult], number: int, fate: Fate, answered_ms: float) -> None:
+        for result in results:
+            if result.batch is not None:
+                self._report(result.batch, number, fate, answered_ms)
+
+    def _report(self, batch: StoredBatch, number: int, fate: Fate, answered_ms: float, error: Errors | None = None) -> None:
+        partition, leader_epoch, acks, info, records, at_ms = batch
+        if acks:
+            self._attempt(at_ms, number, place_of(partition), acks, fate, error, leader_epoch, info.first_offset, answered_ms, records)
+
+    def _attempt(
+        self,
+        at_ms: float,
+        number: int,
+        place: Place,
+        acks: int,
+        fate: Fate,
+        error: Errors | None,
+        leader_epoch: int,
+        offset: int,
+        answered_ms: float,
+        records: bytes,
+    ) -> None:
+        wall_offset_ms = self._draft.wall_offset_ms()
+        facts = (place, self._connection.client_id, acks, fate, "" if error is None else error.name, leader_epoch, offset)
+        self._draft.add_attempt(Attempt(at_ms, self._id, number, *facts, at_ms + wall_offset_ms, answered_ms + wall_offset_ms, records))
+
+    def _errors(self, body: Mapping[str, Any], parts: str, index: str) -> dict[tuple[str, int], Errors]:
+        """The partitions with errors in the response to a Produce or a Fetch."""
+        return {
+            (self._name(topic.get("name") or topic.get("topic"), topic.get("topic_id")), part[index]): Errors(part["error_code"])
+            for topic in body.get("responses", ())
+            for part in topic[parts]
+            if part.get("error_code")
+        }
+
+    def _name(self, name: str | None, topic_id: uuid.UUID | None) -> str:
+        return name or self._draft.image.topic_name(topic_id) or ""
+
+    # --- reads -----------------------------------------------------------------------------------
+
+    def _note_fetch(self, items: Sequence[FetchItem], results: Sequence[PartitionResponse | None], with_errors: Mapping[str, Any]) -> None:
+        """A rule may have put errors in the place of records."""
+        if with_errors.get("error_code"):
+            return
+        failed = self._errors(with_errors, "partitions", "partition_index") if with_errors else ()
+        found = []
+        for item, result in zip(items, results, strict=True):
+            if result is not None and (records := result["records"]) and item.key not in failed:
+                partition = self._draft.partition(item.key)
+                if partition is None or item.key[0] in INTERNAL_TOPICS:
+                    continue
+                try:
+                    end_offset = partition.log.end_of_read(item.fetch_offset, len(records))
+                except (ApiError, OSError):
+                    continue  # The next read finds the same, and reports it.
+                found.append((partition, partition.leader_epoch, item.fetch_offset, end_offset))
+        self._fetches.append((self._stats.bytes_out, self._connection.last_active_ms, found))
+
+    def _collect_fetches(self, *, is_over: bool) -> None:
+        if not self._fetches:
+            return
+        delivered, wall_offset_ms = self._connection.receipt.delivered_bytes(self._connection), self._draft.wall_offset_ms()
+        runs: list[list[Any]] = []
+        newest: dict[HostedPartition, list[Any]] = {}
+        for sent, at_ms, found in self._fetches:
+            for partition, leader_epoch, start, end in found if sent <= delivered else ():
+                run = newest.get(partition)
+                if run is not None and run[4] == start and run[2] == leader_epoch:
+                    run[4:] = end, start, at_ms
+                else:
+                    newest[partition] = [at_ms, partition, leader_epoch, start, end, start, at_ms]
+                    runs.append(newest[partition])
+        self._fetches = [] if is_over else [fetch for fetch in self._fetches if fetch[0] > delivered]
+        for at_ms, partition, leader_epoch, start, end, last_start, last_ms in runs:
+            times = (at_ms + wall_offset_ms, last_ms + wall_offset_ms)
+            self._draft.given.append(
+                Given(at_ms, self._id, place_of(partition), self._connection.client_id, leader_epoch, start, end, last_start, *times)
+            )
+
+    def _note_groups(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
+        if ctx.api_key is ApiKey.DELETE_GROUPS:
+            self._draft.deleted_groups += [result["group_id"] for result in body["results"] if not result.get("error_code")]
+            return
+        is_commit = ctx.api_key is ApiKey.OFFSET_COMMIT
+        if not is_commit and ctx.client_id.startswith(OWN_CLIENT_PREFIXES):
+            return
+        self._has_asked |= not is_commit
+        now_ms = self._draft.clock.now_ms()
+        at_ms = now_ms + self._draft.wall_offset_ms()
+        for group, key, offset in self._commits(ctx.request, body) if is_commit else self._fetched_offsets(ctx.request, body):
+            if (place := self._draft.place(*key)) is not None:
+                fact = GroupOffset(now_ms, self._id, place, ctx.client_id, group, offset, is_commit, at_ms)
+                self._draft.group_offsets[group, key, is_commit or (self._id, self._stats.requests)] = fact
+
+    def _commits(self, request: Any, body: Mapping[str, Any]) -> Iterator[tuple[str, tuple[str, int], int]]:
+        accepted = {key for key, _ in self._rows(body)}
+        for topic in request.topics:
+            name = self._name(getattr(topic, "name", ""), topic.topic_id)
+            for part in topic.partitions:
+                if (name, part.partition_index) in accepted:
+                    yield request.group_id, (name, part.partition_index), part.committed_offset
+
+    def _fetched_offsets(self, request: Any, body: Mapping[str, Any]) -> Iterator[tuple[str, tuple[str, int], int]]:
+        # Consumers name their partitions; tools ask for all.
+        named = {group.group_id for group in request.groups or (request,) if getattr(group, "topics", None)}
+        for group in body.get("groups") or (body,):
+            name = group.get("group_id", getattr(request, "group_id", ""))
+            for key, part in self._rows(group) if name in named else ():
+                yield name, key, part["committed_offset"]
+
+    def _rows(self, body: Mapping[str, Any]) -> Iterator[tuple[tuple[str, int], Mapping[str, Any]]]:
+        for topic in body.get("topics") or ():
+            name = self._name(topic.get("name"), topic.get("topic_id"))
+            yield from (((name, part["partition_index"]), part) for part in topic["partitions"] if not part.get("error_code"))
+
+
+def _can_be_reordered(records: bytes | None) -> bool:
+    """Sequence numbers keep a refused batch with a producer id in its place."""
+    return (
+        records is not None and len(records) >= HEADER_BYTES and (header := read_header(records)).magic == MAGIC and header.producer_id < 0
+    )

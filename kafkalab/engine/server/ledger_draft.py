@@ -1,0 +1,71 @@
+"""A broker's next report for the ledger, while the accounts of its connections add to it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final
+
+from kafkalab.engine.record.batch import HEADER_BYTES, read_header
+from kafkalab.engine.replica.delayed_produce import NamedPartition
+from kafkalab.engine.replica.partition import HostedPartition
+from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LeaderLog, Place, Written
+
+BATCH_BYTES_MAX: Final = 32_000_000
+"""Of further batches in one report only the headers are kept."""
+MET_MAX: Final = 50_000
+
+
+def place_of(partition: NamedPartition) -> Place:
+    """A hosted partition as the ledger names it."""
+    return Place(partition.topic_id.int, *partition.topic_partition)
+
+
+class ReportDraft:
+    """Also knows what an account has to ask of its node."""
+
+    def __init__(self, context: NodeContext) -> None:
+        self.node_id = context.spec.node_id
+        self.clock = context.machine.clock
+        self.image = context.image
+        self.partition: Callable[[tuple[str, int]], HostedPartition | None] = lambda key: None
+        """Finds a hosted partition."""
+        self._met: dict[tuple[str, tuple[str, int]], None] = {}
+        self._begin_report()
+
+    def _begin_report(self) -> None:
+        self.written: list[Written] = []
+        self.given: list[Given] = []
+        self.group_offsets: dict[object, GroupOffset] = {}
+        """Of a group's commits for a partition only the last one is reported."""
+        self.left: list[tuple[ConnectionId, float]] = []
+        self.deleted_groups: list[str] = []
+        self._attempts: list[Attempt] = []
+        self._batch_bytes = 0
+        self._leaders: list[LeaderLog] = []
+        self._markers: list[tuple[Place, int]] = []
+        self._deleted_topics: list[int] = []
+
+    def wall_offset_ms(self) -> float:
+        """From the monotonic clock to this machine's wall clock, whatever the node's own clock says."""
+        return self.clock.wall_ms() - self.clock.offset_ms - self.clock.now_ms()
+
+    def place(self, name: str, index: int) -> Place | None:
+        """None for a partition that is not known here."""
+        topic = self.image.topic(name)
+        return None if topic is None or index not in topic.partitions else Place(topic.topic_id.int, name, index)
+
+    def meet(self, client_id: str, key: tuple[str, int]) -> bool:
+        """Note that a client id writes to a partition; returns whether it has done so before."""
+        is_known = (client_id, key) in self._met
+        if len(self._met) >= MET_MAX:
+            self._met.clear()
+        self._met[client_id, key] = None
+        return is_known
+
+    def add_attempt(self, attempt: Attempt) -> None:
+        """Report a batch."""
+        if self._batch_bytes > BATCH_BYTES_MAX or read_header(attempt.batch).producer_id >= 0:
+            attempt = attempt._replace(batch=attempt.batch[:HEADER_BYTES])
+        self._batch_bytes += len(attempt.batch)
+        self._attempts.append(attempt)

@@ -1,0 +1,98 @@
+"""Collects what a broker has to tell the ledger, and reports it twice a second while there is something."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable
+from typing import Final
+
+from kafkalab.engine.common.ids import INTERNAL_TOPICS
+from kafkalab.engine.common.time import Alarm
+from kafkalab.engine.metadata.delta import MetadataDelta
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.replica.partition import HostedPartition
+from kafkalab.engine.server.connection import ServerConnection
+from kafkalab.engine.server.ledger_account import LedgerAccount
+from kafkalab.engine.server.ledger_draft import ReportDraft, place_of
+from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.telemetry.ledger_reports import LeaderLog, NodeReport
+from kafkalab.engine.telemetry.levels import until_sample_ms
+
+REPORT_INTERVAL_MS: Final = 500.0
+
+
+class LedgerReporter(ReportDraft):
+    """The reporter of one node.
+
+    :param connections: returns the accepted connections.
+    """
+
+    def __init__(self, context: NodeContext, connections: Callable[[], Iterable[ServerConnection]]) -> None:
+        super().__init__(context)
+        self._sink = context.sink
+        self._connections = connections
+        self._is_on = "broker" in context.spec.roles and context.sink.keeps_ledger
+        self._timer = Alarm(self.clock)
+        self._changed: list[LedgerAccount] = []
+
+    # --- told by the node ------------------------------------------------------------------------
+
+    def opened(self, connection: ServerConnection) -> None:
+        """Give a new connection its account."""
+        if self._is_on and not connection.is_on_controller:
+            connection.account = LedgerAccount(self, connection, self._note_change)
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """Note deleted topics."""
+        if self._is_on and delta.deleted_topics:
+            self._deleted_topics += [topic_id.int for topic_id in delta.deleted_topics]
+            self._arm()
+
+    def leads(self, partitions: Collection[HostedPartition]) -> None:
+        """These partitions are led here in a new epoch, or their logs start later."""
+        for partition in partitions if self._is_on else ():
+            log = partition.log
+            is_new = not (partition.leader_epoch or log.log_end_offset)
+            if partition.is_leader and not is_new and partition.topic_partition.topic not in INTERNAL_TOPICS:
+                facts = (partition.leader_epoch, log.leader_epochs, log.log_start_offset, log.log_end_offset)
+                self._leaders.append(LeaderLog(place_of(partition), *facts, self.clock.now_ms() + self.wall_offset_ms()))
+                self._arm()
+
+    def wrote_marker(self, partition: HostedPartition, offset: int) -> None:
+        """The end of a transaction was appended."""
+        if self._is_on:
+            self._markers.append((place_of(partition), offset))
+            self._arm()
+
+    def stop(self) -> None:
+        """Report for the last time: answers that have not left will not."""
+        if self._is_on:
+            self._changed += [one.account for one in self._connections() if one.account is not None and not one.account.is_changed]
+            self._report(is_last=True)
+            self._is_on = False
+            self._timer.cancel()
+
+    # --- reports ---------------------------------------------------------------------------------
+
+    def _note_change(self, account: LedgerAccount) -> None:
+        """Collect this account with the next report."""
+        if self._is_on and not account.is_changed:
+            account.is_changed = True
+            self._changed.append(account)
+            self._arm()
+
+    def _arm(self) -> None:
+        if not self._timer.is_set:
+            self._timer.set(until_sample_ms(self.clock.now_ms(), REPORT_INTERVAL_MS), self._report)
+
+    def _report(self, *, is_last: bool = False) -> None:
+        now_ms = self.clock.now_ms()
+        accounts, self._changed = self._changed, []
+        for account in accounts:
+            account.is_changed = False
+            if account.collect(now_ms, is_last=is_last):
+                self._note_change(account)
+        facts = (self._leaders, self.written, self._attempts, self._markers, self.given, list(self.group_offsets.values()))
+        report = NodeReport(self.node_id, now_ms, *facts, self.left, self._deleted_topics, self.deleted_groups)
+        if any(report[2:]):
+            self._sink.tally(report)
+            self._begin_report()

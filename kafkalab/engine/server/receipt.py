@@ -1,0 +1,98 @@
+"""How much of what a node has written to a connection has reached the client. The capture and the ledger both go by it.
+
+Bytes count as delivered when they have left the process, unless the client's system has refused them. A broker cannot know more.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import socket
+from typing import Protocol
+
+from kafkalab.engine.broker.context import ConnectionInfo
+
+
+def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
+    """The error if the other end's system has refused data. The socket reports it only once.
+
+    It is a ``ConnectionResetError`` if the program has left data unread, and another one if data came after it had closed the socket.
+    """
+    try:
+        sock = None if transport is None else transport.get_extra_info("socket")
+        code = 0 if sock is None or sock.fileno() < 0 else sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
+    except OSError:
+        return None
+    return OSError(code, os.strerror(code)) if code else None
+
+
+class Sender(Protocol):
+    """What a receipt needs of its connection."""
+
+    info: ConnectionInfo
+
+    @property
+    def transport(self) -> asyncio.Transport | None: ...
+
+    def taken_bytes(self) -> int: ...
+
+
+class Receipt:
+    """Its methods take the connection, so that the two form no cycle."""
+
+    __slots__ = ("_aside_bytes", "_final_bytes", "has_unsent", "is_reset", "read_bytes")
+
+    def __init__(self) -> None:
+        self.read_bytes = 0
+        """What is known to have reached an open connection. After a reset, the rest counts as unread."""
+        self.has_unsent = False
+        """As of the last look. While it holds, a further request says nothing about the answers."""
+        self.is_reset = False
+        self._aside_bytes = (0, 0)
+        """Where the last answer that was no Produce begins and ends."""
+        self._final_bytes: int | None = None
+
+    @property
+    def is_final(self) -> bool:
+        """Whether the client can get no more."""
+        return self._final_bytes is not None
+
+    def answering(self, connection: Sender, size: int) -> None:
+        """An answer that is no Produce is about to be written.
+
+        A program that ends as soon as its record is acknowledged does not wait for what its library has asked meanwhile. The reset
+        that this answer then causes says nothing about the earlier ones.
+        """
+        sent = connection.info.stats.bytes_out
+        if self.read_bytes < sent and self._final_bytes is None:
+            self._look_for_reset(connection)
+            self.read_bytes = connection.taken_bytes()
+        self._aside_bytes = (sent, sent + size)
+
+    def closed(self, connection: Sender, transport: asyncio.Transport | None, error: Exception | None) -> None:
+        """Nothing more reaches the client."""
+        if self._final_bytes is None:
+            self._finish(connection, error or reset_of(transport))
+
+    def delivered_bytes(self, connection: Sender) -> int:
+        """What the client has got so far."""
+        if self._final_bytes is None:
+            self._look_for_reset(connection)
+        if self._final_bytes is not None:
+            return self._final_bytes
+        taken = connection.taken_bytes()
+        self.has_unsent = taken < connection.info.stats.bytes_out
+        return taken
+
+    def _look_for_reset(self, connection: Sender) -> None:
+        if (reset := reset_of(connection.transport)) is not None:
+            self._finish(connection, reset)
+
+    def _finish(self, connection: Sender, reset: Exception | None) -> None:
+        taken = connection.taken_bytes()
+        if reset is not None:
+            begins, ends = self._aside_bytes
+            # One unread answer explains such a reset, and the client's system had accepted all before it.
+            is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out
+            taken = min(taken, max(self.read_bytes, begins) if is_explained else self.read_bytes)
+        self._final_bytes, self.is_reset, self.has_unsent = taken, reset is not None, False

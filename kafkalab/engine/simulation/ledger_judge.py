@@ -1,0 +1,74 @@
+"""Holds the ledger against the simulated producers' own bookkeeping and a full read of the logs."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Final
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.ledger.ledger import Ledger
+from kafkalab.engine.ledger.statement import TopicLedger
+from kafkalab.engine.record.batch import iter_records
+from kafkalab.engine.simulation.history import History, Outcome
+from kafkalab.engine.simulation.machine import WALL_START_MS
+from kafkalab.engine.simulation.world import SimWorld
+from kafkalab.engine.telemetry.ledger_reports import NodeReport
+
+JUDGED: Final = ("lost", "duplicated")
+"""Brokers cannot be sure of the other counts: an answer may be on the wire when its producer gives up."""
+LAST_REPORTS_MS: Final = 1_500.0
+"""After this time without traffic the ledger is complete."""
+
+Truth = Counter[tuple[str, str]]
+"""Records by producer and name of the count."""
+
+
+def keep_ledger(world: SimWorld) -> Ledger:
+    """Give a world that has not started a ledger, whose levels and events go to its sink."""
+    ledger, sink = Ledger(), world.sink
+
+    def take(report: NodeReport) -> None:
+        ledger.take(report)
+        losses, levels = ledger.settle(WALL_START_MS + report.order_ms)
+        for key, level in levels.items():
+            sink.level(key, level)
+        for loss in losses:
+            sink.emit(loss)
+
+    sink.on_tally = take
+    return ledger
+
+
+def truth_of(world: SimWorld, history: History, topic: str) -> Truth:
+    """The counts of a topic that is neither compacted nor deleted from, and whose partitions all have leaders."""
+    sends = [send for send in history.sends if send.tp[0] == topic]
+    copies: Counter[bytes | None] = Counter()
+    for tp in {send.tp for send in sends}:
+        copies.update(_values(world, tp))
+    truth: Truth = Counter()
+    for send in sends:
+        is_acknowledged, present = send.outcome is Outcome.OK, copies[send.value]
+        truth[send.producer, "acknowledged"] += is_acknowledged
+        truth[send.producer, "lost"] += is_acknowledged and not present
+        truth[send.producer, "duplicated"] += max(0, present - 1)
+        truth[send.producer, "in_doubt"] += bool(present) and not is_acknowledged
+    return truth
+
+
+def differences(counts: TopicLedger, truth: Truth) -> list[str]:
+    """Where the ledger is wrong, in words."""
+    found = []
+    for (producer, name), expected in truth.items():
+        count = getattr(counts.producers.get(producer), name, 0)
+        if name in JUDGED and count != expected:
+            found.append(f"{counts.topic}: {producer} has {expected} {name}, the ledger says {count}")
+    return found
+
+
+def _values(world: SimWorld, tp: TopicPartition) -> Iterator[bytes | None]:
+    leader = world.leader(*tp)
+    node = None if leader is None else world.nodes[leader].node
+    assert node is not None and node.replica_manager is not None, "the partition is led"
+    for _, batch in node.replica_manager.partition_or_raise(tp).log.iter_batches(0):
+        yield from (record.value for record in iter_records(batch))

@@ -1,0 +1,185 @@
+"""The ledger of a live cluster, with real clients."""
+
+from __future__ import annotations
+
+import logging
+import os
+import signal
+from collections.abc import Iterator
+from contextlib import closing, suppress
+from typing import Any
+
+import confluent_kafka as confluent
+import pytest
+
+from kafkalab import HostError, Lab, TopicLedger
+from kafkalab.cli.orders import obey
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
+from kafkalab.testing.defaults import TEST_SETTINGS
+from tests.support.clients.wire import Wire, produce
+from tests.support.waiting import wait_for
+
+
+@pytest.fixture(scope="module")
+def shared_lab() -> Iterator[Lab]:
+    with Lab(brokers=1, controllers=1, config=TEST_SETTINGS, capture_mb=0) as running:
+        yield running
+
+
+@pytest.fixture
+def lab(shared_lab: Lab, topic: str) -> Iterator[Lab]:
+    shared_lab.create_topic(topic, partitions=1)
+    yield shared_lab
+    shared_lab.clear_rules()
+
+
+def summary(counts: TopicLedger) -> tuple[int, ...]:
+    return counts.acknowledged, counts.lost, counts.duplicated, counts.reordered, counts.in_doubt
+
+
+def send(lab: Lab, topic: str, count: int, **config: object) -> None:
+    errors: list[Any] = []
+    producer = confluent.Producer({"bootstrap.servers": lab.bootstrap_servers, "client.id": "shop", "log_level": 0, **config})
+    for number in range(count):
+        producer.produce(topic, b"%d" % number, on_delivery=lambda error, _: errors.append(error))
+    producer.flush(120)
+    assert errors == [None] * count
+
+
+def read(lab: Lab, topic: str, group: str, *, commit: int | None = None) -> list[bytes]:
+    """Read from the group's offset to the end."""
+    config = {"group.id": group, "auto.offset.reset": "earliest", "enable.auto.commit": False, "enable.partition.eof": True}
+    values: list[bytes] = []
+    with closing(
+        confluent.Consumer({"bootstrap.servers": lab.bootstrap_servers, "fetch.wait.max.ms": 10, "log_level": 0, **config})
+    ) as one:
+        one.assign([confluent.TopicPartition(topic, 0)])
+        while (message := one.poll(120)) is not None and message.error() is None:
+            values.append(message.value() or b"")
+        if commit is not None:
+            one.commit(offsets=[confluent.TopicPartition(topic, 0, commit)], asynchronous=False)
+    return values
+
+
+@pytest.mark.parametrize("is_idempotent", [False, True])
+@pytest.mark.parametrize("fault", [{"close": True}, {"error": "REQUEST_TIMED_OUT"}], ids=["no answer", "error"])
+def test_duplicates_are_those_in_the_log(lab: Lab, topic: str, fault: dict[str, Any], is_idempotent: bool) -> None:
+    lab.add_rule("Produce", topic=topic, after_work=True, times=2, **fault)
+    send(lab, topic, 50, **{"enable.idempotence": is_idempotent, "batch.num.messages": 7, "compression.type": "gzip"})
+    values = read(lab, topic, topic)
+    counts = lab.ledger(topic)
+    assert (counts.acknowledged, counts.lost, counts.in_doubt) == (50, 0, 0)
+    assert counts.duplicated.offsets == [(0, offset) for offset, value in enumerate(values) if value in values[:offset]]
+    assert counts.producers["shop"].duplicated == len(values) - 50 and (counts.duplicated == 0) is is_idempotent
+
+
+def test_a_refused_batch_that_comes_again_behind_a_later_one_is_reordered(lab: Lab, topic: str) -> None:
+    lab.add_rule("Produce", topic=topic, error="NOT_ENOUGH_REPLICAS", times=1)
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.ask(produce(topic, b"first"), produce(topic, b"second"))
+        wire.ask(produce(topic, b"first"), produce(topic, b"second"))
+    assert summary(lab.ledger(topic)) == (3, 0, 0, 1, 0)
+    assert lab.ledger(topic).reordered.offsets == [(0, 1)]
+
+
+def test_records_without_an_answer_are_in_doubt_and_an_order_says_so(lab: Lab, topic: str) -> None:
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.send(produce(topic, b"a", acks=0))
+        wire.ask(produce(topic, b"b"))
+        lab.add_rule("Produce", topic=topic, close=True, after_work=True)
+        wire.send(produce(topic, b"c"))
+        with suppress(ConnectionError):
+            assert wire.receive() == b""
+    assert lab.ledger(topic).in_doubt.offsets == [(0, 0), (0, 2)]
+    answers: list[str] = []
+    obey(lab, [f"ledger {topic}", "ledger", "ledger nothing"], answers.append)
+    counts = "1 acknowledged, at least 0 lost, 0 duplicated, 0 reordered, 2 in doubt"
+    assert answers == [
+        f"OK ledger {topic}: {counts}; producer shop: {counts}",
+        "ERROR ledger: Usage: ledger TOPIC",
+        "ERROR ledger nothing: There is no topic 'nothing'.",
+    ]
+
+
+def test_a_group_fetches_again_after_a_crash_and_skips_by_reset_and_deletion(lab: Lab, topic: str) -> None:
+    send(lab, topic, 10)
+    assert len(read(lab, topic, topic, commit=6)) == 10
+    assert len(read(lab, topic, topic, commit=10)) == 4
+    send(lab, topic, 10)
+    lab.reset_offsets(topic, topic, offset=13)
+    assert lab.ledger(topic).groups[topic].skipped.ranges == {0: (range(10, 13),)}
+    lab.delete_records({f"{topic}-0": 15})
+    assert len(read(lab, topic, topic)) == 5
+    counts = lab.ledger(topic)
+    assert (counts.groups[topic].fetched_again.ranges, counts.groups[topic].skipped, counts.lost) == ({0: (range(6, 10),)}, 5, 0)
+
+
+def test_transaction_markers_are_no_records(lab: Lab, topic: str) -> None:
+    producer = confluent.Producer({"bootstrap.servers": lab.bootstrap_servers, "transactional.id": topic, "log_level": 0})
+    producer.init_transactions(120)
+    producer.begin_transaction()
+    producer.produce(topic, b"order")
+    producer.commit_transaction(120)
+    wait_for(lambda: read(lab, topic, "waiting"), "the transaction's marker")
+    assert [len(read(lab, topic, topic, commit=1)) for _ in range(2)] == [1, 0]
+    assert (summary(lab.ledger(topic)), lab.ledger(topic).groups[topic].fetched_again) == ((1, 0, 0, 0, 0), 0)
+
+
+def test_a_deleted_topic_and_a_cleared_ledger_begin_anew(lab: Lab, topic: str) -> None:
+    for begin_anew in (lab.clear_ledger, lambda: (lab.delete_topic(topic), lab.create_topic(topic, partitions=1))):
+        with Wire(lab.bootstrap_servers, "shop") as wire:
+            wire.ask(produce(topic, b"a"))
+        assert lab.ledger(topic).acknowledged == 1
+        begin_anew()
+        assert (summary(lab.ledger(topic)), lab.ledger(topic).producers) == ((0, 0, 0, 0, 0), {})
+    with pytest.raises(HostError, match="There is no topic None"):
+        lab.ledger(None)  # type: ignore[arg-type]
+
+
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize("isolation", ["thread", "process"])
+@pytest.mark.thorough
+def test_a_power_loss_loses_what_was_acknowledged_until_then(isolation: Any, caplog: pytest.LogCaptureFixture) -> None:
+    caplog.set_level(logging.INFO, "kafkalab.engine.events")
+    with Lab(brokers=1, controllers=1, isolation=isolation, config=TEST_SETTINGS) as lab:
+        lab.create_topic("orders", partitions=1)
+        with Wire(lab.bootstrap_servers, "shop") as wire:
+            wire.ask(*(produce("orders", b"%d" % number) for number in range(5)))
+            lab.power_loss(1)
+        lab.restart(1)
+        lost = wait_for(lambda: lab.ledger("orders").lost or None, "the broker's next leader epoch")
+        assert (str(lost), lost.entries[0].cause) == ("5", "not_on_disk")
+    assert "orders-0: 5 acknowledged records lost: broker 1 had not written them to its disk" in caplog.text
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize(("is_ours", "expected"), [(True, "2"), (False, "at least 1")])
+def test_only_a_kill_from_outside_leaves_a_gap(is_ours: bool, expected: str) -> None:
+    with Lab(brokers=1, controllers=1, isolation="process", config=TEST_SETTINGS) as lab:
+        lab.create_topic("orders", partitions=1)
+        with Wire(lab.bootstrap_servers, "shop") as wire:
+            wire.ask(produce("orders", b"a"))
+            assert lab.ledger("orders").acknowledged == 1
+            if is_ours:
+                wire.ask(produce("orders", b"b"))
+                lab.kill(1)
+            else:
+                pid = lab.describe().node(1).pid
+                assert pid is not None and pid != os.getpid()
+                os.kill(pid, getattr(signal, "SIGKILL", signal.SIGTERM))
+        wait_for(lambda: lab.describe().node(1).state in ("killed", "crashed"), "the end of the process")
+        assert str(lab.ledger("orders").acknowledged) == expected
+
+
+@pytest.mark.thorough
+def test_a_cluster_in_another_process_gives_its_ledger() -> None:
+    with closing(RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, port=0))) as host:
+        host.start()
+        host.create_topic("orders", partitions=1)
+        with Wire(host.bootstrap_servers, "shop") as wire:
+            wire.ask(produce("orders", b"a"))
+        assert host.ledger("orders").acknowledged.offsets == [(0, 0)]
+        host.clear_ledger()
+        assert host.ledger("orders").acknowledged == 0

@@ -1,0 +1,333 @@
+"""The ledger's core, fed with reports of one partition."""
+
+from __future__ import annotations
+
+import pickle
+from collections.abc import Sequence
+from typing import Any
+
+import pytest
+
+from kafkalab.engine.ledger import ledger as core
+from kafkalab.engine.ledger import retries, writes
+from kafkalab.engine.ledger.statement import TopicLedger
+from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
+from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerKey, LedgerStep, RecordsLost
+from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate, Given, GroupOffset, LeaderLog, NodeReport, Place, Written
+
+PLACE = Place(7, "orders", 0)
+
+
+class Brokers:
+    """Each call is one report, a millisecond after the last."""
+
+    def __init__(self) -> None:
+        self.ledger = core.Ledger()
+        self.losses: list[RecordsLost] = []
+        self.levels: dict[Any, Any] = {}
+        self.now_ms = 0.0
+
+    @property
+    def counts(self) -> TopicLedger:
+        return self.ledger.statement("orders")
+
+    def report(self, node_id: int = 1, **facts: Any) -> None:
+        self.ledger.take(NodeReport(node_id, self.now_ms, **facts))
+        losses, levels = self.ledger.settle(self.now_ms)
+        self.losses += losses
+        self.levels = {key: level for key, level in {**self.levels, **levels}.items() if level is not None}
+        self.now_ms += 1
+
+    def write(self, start: int, end: int, *, epoch: int = 0, acks: int = 1, client: str = "shop", node: int = 1) -> None:
+        self.report(node, written=[Written(PLACE, epoch, client, acks, False, [start, end, int(self.now_ms)], self.now_ms)])
+
+    def lead(self, node: int, epoch: int, epochs: Sequence[tuple[int, int]], end: int, start: int = 0) -> None:
+        self.report(node, leaders=[LeaderLog(PLACE, epoch, epochs, start, end, self.now_ms)])
+
+    def attempt(
+        self, values: str, offset: int, fate: Fate, *, connection: int = 1, epoch: int = 0, at_ms: float | None = None, **batch: Any
+    ) -> Attempt:
+        timestamp = batch.pop("timestamp", 5)
+        data = build_batch([Record(index, timestamp, None, value.encode(), ()) for index, value in enumerate(values)], **batch)
+        at_ms = self.now_ms if at_ms is None else at_ms
+        error = "REQUEST_TIMED_OUT" if fate is Fate.ERROR else ""
+        return Attempt(at_ms, (1, connection, 0.0), int(self.now_ms), PLACE, "shop", 1, fate, error, epoch, offset, at_ms, at_ms, data)
+
+    def send(self, values: str, offset: int, fate: Fate = Fate.ACKNOWLEDGED, **more: Any) -> None:
+        """A batch with a record for each letter."""
+        self.report(attempts=[self.attempt(values, offset, fate, **more)])
+        if fate in (Fate.ACKNOWLEDGED, Fate.UNCONFIRMED):
+            self.write(offset, offset + len(values), epoch=more.get("epoch", 0))
+
+    def ask(self, offset: int, group: str = "billing", client: str = "app", *, is_commit: bool = False) -> None:
+        self.report(2, group_offsets=[GroupOffset(self.now_ms, (2, 1, 0.0), PLACE, client, group, offset, is_commit, self.now_ms)])
+
+    def give(self, start: int, end: int, *, connection: int = 1, epoch: int = 0, client: str = "app", at_ms: float | None = None) -> None:
+        at_ms = self.now_ms if at_ms is None else at_ms
+        self.report(given=[Given(at_ms, (1, connection, 0.0), PLACE, client, epoch, start, end, start, at_ms, at_ms)])
+
+    def summary(self) -> tuple[int, ...]:
+        counts = self.counts
+        return counts.acknowledged, counts.lost, counts.duplicated, counts.reordered, counts.in_doubt
+
+    def group(self, name: str = "billing") -> tuple[int, int]:
+        return self.counts.groups[name].fetched_again, self.counts.groups[name].skipped
+
+
+@pytest.fixture
+def brokers() -> Brokers:
+    return Brokers()
+
+
+# --- losses ------------------------------------------------------------------------------------
+
+
+def test_what_the_new_leader_lacks_is_lost_and_its_offsets_serve_again(brokers: Brokers) -> None:
+    brokers.write(0, 13)
+    brokers.lead(2, 1, [(0, 0)], 8)
+    brokers.write(8, 20, epoch=1, node=2)
+    assert brokers.summary() == (25, 5, 0, 0, 0)
+    (entry,) = brokers.counts.lost.entries
+    assert (entry.cause, entry.step.node_id, entry.other) == ("unreplicated", 1, LedgerStep(1, 2, 1, 8))
+    assert brokers.counts.lost.ranges == {0: (range(8, 13),)}
+    assert [(loss.records, loss.old_leader, loss.new_leader) for loss in brokers.losses] == [(5, 1, 2)]
+    assert brokers.levels[LedgerEntriesKey("orders", 0)].entries == (entry,)
+
+
+def test_a_deposed_leader_that_still_acknowledges_adds_to_the_loss(brokers: Brokers) -> None:
+    brokers.lead(2, 1, [(0, 0)], 8)
+    brokers.write(0, 10)
+    brokers.write(10, 13)
+    assert [loss.records for loss in brokers.losses] == [2, 3]
+
+
+def test_a_second_unclean_election_brings_records_back_and_loses_others(brokers: Brokers) -> None:
+    brokers.write(0, 13, acks=-1)
+    brokers.lead(2, 1, [(0, 0)], 8)
+    brokers.write(8, 10, epoch=1, acks=-1, node=2)
+    brokers.lead(1, 2, [(0, 0)], 13)
+    assert [(entry.step.leader_epoch, entry.records, entry.cause) for entry in brokers.counts.lost.entries] == [(1, 2, "incomplete_leader")]
+
+
+def test_what_was_deleted_on_purpose_is_not_lost(brokers: Brokers) -> None:
+    brokers.write(0, 100)
+    brokers.lead(1, 0, [(0, 50)], 100, start=50)
+    brokers.lead(2, 1, [(0, 0)], 20)
+    assert brokers.counts.lost.ranges == {0: (range(50, 100),)}
+
+
+def test_epochs_that_retention_has_removed_from_a_log_are_not_lost(brokers: Brokers) -> None:
+    brokers.write(0, 10)
+    brokers.lead(2, 1, [(0, 0)], 10)
+    brokers.write(10, 20, epoch=1)
+    brokers.lead(3, 2, [(1, 15)], 20, start=15)
+    assert brokers.counts.lost == 0
+
+
+def test_a_topic_that_is_made_again_begins_at_zero(brokers: Brokers) -> None:
+    brokers.write(0, 10)
+    brokers.lead(2, 1, [(0, 0)], 5)
+    brokers.report(deleted_topics=[7])
+    assert brokers.levels == {}
+    brokers.report(written=[Written(Place(8, "orders", 0), 0, "shop", 1, False, [0, 3, 0], 0)])
+    brokers.write(10, 12)
+    assert brokers.summary() == (3, 0, 0, 0, 0)
+
+
+def test_counts_say_at_least_where_the_brokers_cannot_know(brokers: Brokers) -> None:
+    brokers.write(0, 4, acks=0, client="metrics")
+    brokers.write(4, 9)
+    counts = pickle.loads(pickle.dumps(brokers.counts))
+    assert (f"{counts.lost}", str(counts.in_doubt), repr(counts.producers["shop"].lost)) == ("at least 0", "4", "0")
+    assert counts.in_doubt.offsets == [(0, 0), (0, 1), (0, 2), (0, 3)]
+    brokers.report(has_gap=True)
+    assert str(brokers.counts.acknowledged) == "at least 5"
+
+
+def test_interleaved_producers_take_bounded_memory_and_keep_exact_counts(brokers: Brokers, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(core, "STREAM_SPANS_MAX", 64)
+    for offset in range(0, 2_000, 2):
+        brokers.write(offset, offset + 1, client=f"shop-{offset % 4}")
+    assert sum(map(len, brokers.counts.producers["shop-0"].acknowledged.ranges.values())) <= 64
+    brokers.lead(2, 1, [(0, 0)], 1_960)
+    assert (str(brokers.counts.acknowledged), str(brokers.counts.lost)) == ("1000", "20")
+    brokers.lead(3, 2, [(0, 0)], 1_001)
+    assert brokers.counts.lost.is_lower_bound and 20 < brokers.counts.lost <= 499
+    brokers.lead(1, 3, [], 0)
+    assert brokers.counts.lost == 1_000
+
+
+# --- retries -----------------------------------------------------------------------------------
+
+
+def test_a_retry_settles_the_doubt_however_its_batches_are_cut(brokers: Brokers) -> None:
+    brokers.send("abc", 0, Fate.NO_ANSWER)
+    assert brokers.summary() == (0, 0, 0, 0, 3)
+    brokers.send("a", 3, connection=2)
+    brokers.send("bcd", 4, connection=2, timestamp=9)
+    assert brokers.summary() == (4, 0, 3, 0, 0)
+    (entry,) = brokers.counts.duplicated.entries
+    assert (entry.start_offset, entry.end_offset, entry.other.offset, entry.cause) == (3, 6, 0, "no_answer")
+
+
+def test_reports_may_come_in_any_order(brokers: Brokers) -> None:
+    brokers.send("ab", 2, connection=2, at_ms=50)
+    brokers.send("ab", 0, Fate.NO_ANSWER, at_ms=40)
+    assert brokers.summary() == (2, 0, 2, 0, 0)
+
+
+def test_a_retry_may_overtake_the_request_that_it_repeats(brokers: Brokers) -> None:
+    brokers.send("ab", 0, connection=2)
+    brokers.send("ab", 2, Fate.NO_ANSWER)
+    assert brokers.summary() == (2, 0, 2, 0, 0)
+
+
+def test_equal_records_are_no_duplicates_without_a_failure_and_one_failure_explains_one(brokers: Brokers) -> None:
+    brokers.send("xx", 0)
+    brokers.send("xx", 2, Fate.UNCONFIRMED, connection=2)
+    brokers.send("xx", 4, connection=3, timestamp=6)
+    assert brokers.summary() == (6, 0, 0, 0, 0)
+    brokers.send("x", 6, Fate.ERROR, connection=3, timestamp=7)
+    brokers.send("xxx", 7, connection=3, timestamp=7)
+    assert brokers.summary() == (9, 0, 1, 0, 0)
+
+
+def test_a_success_that_the_producer_has_not_read_is_taken_back(brokers: Brokers) -> None:
+    brokers.send("ab", 0, Fate.UNCONFIRMED)
+    brokers.lead(2, 1, [], 0)
+    assert brokers.summary() == (2, 2, 0, 0, 0)
+    brokers.send("ab", 0, connection=2, epoch=1)
+    assert brokers.summary() == (2, 0, 0, 0, 0)
+
+
+@pytest.mark.parametrize(("kept", "expected"), [(4, (2, 0, 2, 0, 0)), (2, (2, 0, 0, 0, 0)), (0, (2, 2, 0, 0, 0))])
+def test_a_record_is_lost_only_with_its_last_copy(brokers: Brokers, kept: int, expected: tuple[int, ...]) -> None:
+    brokers.send("ab", 0, Fate.ERROR)
+    brokers.send("ab", 2)
+    brokers.lead(2, 1, [(0, 0)] if kept else [], kept)
+    assert brokers.summary() == expected
+
+
+@pytest.mark.parametrize("first", [Fate.NO_ANSWER, Fate.UNCONFIRMED])
+def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: Fate) -> None:
+    producer = {"producer_id": 4, "producer_epoch": 0}
+    brokers.send("xx", 0, first, base_sequence=0, **producer)
+    brokers.send("xx", 0, connection=2, base_sequence=0, **producer)
+    brokers.send("xx", 2, connection=2, base_sequence=2, **producer)
+    assert brokers.summary() == (4, 0, 0, 0, 0)
+
+
+def test_a_retry_behind_a_later_batch_is_reordered_and_retries_in_order_are_not(brokers: Brokers) -> None:
+    for values in ("ab", "c"):
+        brokers.send(values, -1, Fate.ERROR)
+    brokers.send("ab", 0)
+    brokers.send("c", 2)
+    assert brokers.summary() == (3, 0, 0, 0, 0)
+    brokers.send("de", -1, Fate.ERROR)
+    brokers.send("f", 3)
+    brokers.send("deg", 4)
+    assert brokers.summary() == (7, 0, 0, 2, 0)
+    assert [(entry.start_offset, entry.other.offset, entry.error) for entry in brokers.counts.reordered.entries] == [
+        (4, 3, "REQUEST_TIMED_OUT")
+    ]
+
+
+def test_old_cases_leave_the_entries_and_stay_in_the_counts(brokers: Brokers, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(writes, "CASES_MAX", 3)
+    monkeypatch.setattr(retries, "SETTLED_PRINTS_MAX", 4)
+    for number in range(20):
+        brokers.send(chr(65 + number), 2 * number, Fate.ERROR)
+        brokers.send(chr(65 + number), 2 * number + 1)
+    assert str(brokers.counts.duplicated) == "20" and len(brokers.counts.duplicated.entries) < 8
+
+
+def test_a_batch_that_cannot_be_compared_makes_the_counts_lower_bounds(brokers: Brokers) -> None:
+    attempt = brokers.attempt("ab", 0, Fate.NO_ANSWER)
+    rubbish = brokers.attempt("ab", -1, Fate.ERROR, connection=2)
+    brokers.report(
+        attempts=[attempt._replace(batch=attempt.batch[:HEADER_BYTES]), rubbish._replace(batch=rubbish.batch[:-9] + b"\xff" * 9)]
+    )
+    assert (brokers.counts.in_doubt, str(brokers.counts.duplicated)) == (2, "at least 0")
+
+
+# --- groups ------------------------------------------------------------------------------------
+
+
+def test_a_new_consumer_fetches_again_what_was_not_committed(brokers: Brokers) -> None:
+    brokers.ask(-1)
+    brokers.give(0, 10)
+    brokers.ask(4, is_commit=True)
+    brokers.give(0, 10, connection=9, client="inspector")
+    assert brokers.group() == (0, 0)
+    brokers.ask(4)
+    brokers.give(4, 12, connection=2)
+    assert brokers.group() == (6, 0)
+    assert [(entry.cause, entry.other.offset) for entry in brokers.counts.groups["billing"].fetched_again.entries] == [("new_consumer", 10)]
+
+
+def test_a_consumer_is_followed_to_a_new_leader_whose_offsets_are_new_records(brokers: Brokers) -> None:
+    brokers.ask(-1)
+    brokers.give(0, 10)
+    brokers.lead(2, 1, [(0, 0)], 6)
+    brokers.give(6, 15, connection=2, epoch=1)
+    brokers.ask(15, is_commit=True)
+    assert brokers.group() == (0, 0)
+
+
+def test_the_coordinator_may_report_after_the_leader(brokers: Brokers) -> None:
+    brokers.give(0, 10, at_ms=50)
+    brokers.give(5, 10, at_ms=51)
+    brokers.ask(-1)
+    assert brokers.group() == (5, 0)
+
+
+def test_a_reset_skips_until_the_group_goes_back(brokers: Brokers) -> None:
+    brokers.write(0, 30)
+    brokers.report(markers=[(PLACE, 15)])
+    brokers.ask(-1)
+    brokers.give(0, 10)
+    brokers.ask(1_000, client="admin", is_commit=True)
+    (entry,) = brokers.counts.groups["billing"].skipped.entries
+    assert (entry.start_offset, entry.end_offset, entry.records, entry.cause, entry.client_id) == (10, 30, 19, "commit", "admin")
+    brokers.ask(10, client="admin", is_commit=True)
+    assert brokers.group() == (0, 0)
+
+
+def test_records_that_are_deleted_first_are_skipped(brokers: Brokers) -> None:
+    brokers.write(0, 30)
+    brokers.ask(10)
+    brokers.lead(1, 0, [(0, 25)], 30, start=25)
+    brokers.give(25, 30)
+    assert [(entry.records, entry.cause) for entry in brokers.counts.groups["billing"].skipped.entries] == [(15, "deleted")]
+
+
+def test_a_consumer_that_only_commits_is_found_by_its_commit(brokers: Brokers) -> None:
+    brokers.write(0, 30)
+    brokers.ask(0, client="admin", is_commit=True)
+    brokers.give(0, 10)
+    brokers.ask(10, is_commit=True)
+    assert brokers.group() == (0, 0)
+
+
+def test_groups_with_one_client_id_are_not_blamed_for_each_other(brokers: Brokers) -> None:
+    brokers.write(0, 30)
+    brokers.ask(-1, "billing")
+    brokers.ask(-1, "shipping")
+    brokers.give(0, 5)
+    brokers.give(0, 30, connection=2)
+    brokers.ask(30, "billing", is_commit=True)
+    brokers.ask(5, "shipping", is_commit=True)
+    brokers.ask(5, "shipping")
+    brokers.give(5, 30, connection=3)
+    assert brokers.group("billing") == brokers.group("shipping") == (0, 0)
+    assert brokers.counts.groups["billing"].skipped.is_lower_bound
+
+
+def test_clearing_removes_all_levels(brokers: Brokers) -> None:
+    brokers.send("ab", 0, Fate.NO_ANSWER)
+    brokers.ask(-1)
+    brokers.give(0, 2)
+    assert LedgerKey("orders") in brokers.levels
+    brokers.ledger.clear()
+    brokers.report()
+    assert brokers.levels == {}
