@@ -17,6 +17,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.page_head import Diagnosis
 from kafkalab.ui.shell.requests_focus import REQUESTS
+from tests.support.clients.patients import Patients
 from tests.support.window.clicks import click, click_in_sidebar
 from tests.support.window.live_window import LiveWindow, live
 
@@ -50,14 +51,15 @@ def button(box: QWidget, text: str) -> QPushButton:
 
 
 def test_one_click_says_that_a_consumer_polls_too_late(live: LiveWindow) -> None:
-    live.lab.create_topic("payments", partitions=1)
-    with Producer(settings(live, "shop")) as producer:
-        producer.produce("payments", b"x")
-    timeouts = {"max_poll_interval_ms": 3_000, "session_timeout_ms": 3_000, "heartbeat_interval_ms": 100}
+    def poll_too_late(timeout_ms: int) -> None:
+        patients.read_one(patients.consumer("slowpoke", max_poll_interval_ms=timeout_ms, session_timeout_ms=timeout_ms))
+        patients.found("max-poll-interval", polls=False)
+        assert "missed-heartbeats" not in patients.kinds()
+
+    live.lab.create_topic("billing", partitions=1)
     stage = live.window.stage
-    with Consumer(settings(live, "slowpoke", group_id="billing", auto_offset_reset="earliest", **timeouts)) as consumer:
-        consumer.subscribe(["payments"])
-        live.wait(lambda: consumer.poll(0) is not None)
+    with Patients(live.lab, "billing") as patients:
+        patients.with_short_session(poll_too_late)
         live.wait(lambda: warning_of(live, "billing", "max.poll.interval.ms"))
         click_in_sidebar(live.window, Link.group("billing"))
         shown = stage.diagnosis.shown
