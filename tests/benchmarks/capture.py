@@ -16,6 +16,7 @@ from kafkalab.engine.capture.query import parse_filter
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.ring import Cursor
 from tests.support.clients.wire import Request, Wire, fetch, produce
+from tests.support.clusters.retention import LATE_RETENTION
 
 ROUNDS = 15
 ROWS = 200_000
@@ -96,7 +97,7 @@ if __name__ == "__main__":
     parser.add_argument("--gigabytes", type=float, default=10, help="fetched before the bound is checked")
     parser.add_argument("--only", choices=["costs", "bound", "filters"])
     options = parser.parse_args()
-    with Lab(brokers=1, controllers=1) as running:
+    with Lab(brokers=1, controllers=1, config=LATE_RETENTION) as running:
         running.create_topic("payments")
         running.create_topic("large")
         with Wire(running.bootstrap_servers, "first") as first:

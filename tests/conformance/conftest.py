@@ -8,6 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from kafkalab import Lab
+from tests.support.clusters.retention import LATE_RETENTION
 
 SESSION_TIMEOUT_MS = 2_000
 FAST_FAILOVER = {
@@ -36,7 +37,7 @@ _numbers = itertools.count()
 @pytest.fixture(scope="module")
 def lab() -> Iterator[Lab]:
     """Three brokers and three controllers, shared by the tests of one file. No test may end its nodes."""
-    with Lab() as running:
+    with Lab(config=LATE_RETENTION) as running:
         yield running
 
 

@@ -14,6 +14,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
 from tests.support.clients.consuming import take
 from tests.support.clients.raw_client import RawClient
+from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for
 
 BATCH: Final = build_batch([Record(0, 1_700_000_000_000, b"k", b"v", ())])
@@ -29,7 +30,7 @@ CONFIG: Final = {
 
 @pytest.fixture(scope="module")
 def lab() -> Iterator[Lab]:
-    with Lab(brokers=2, controllers=1, config=CONFIG) as running:
+    with Lab(brokers=2, controllers=1, config={**CONFIG, **LATE_RETENTION}) as running:
         running.create_topic("orders", partitions=1, replication_factor=1)
         yield running
 

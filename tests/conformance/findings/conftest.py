@@ -10,9 +10,11 @@ from kafkalab import Lab
 from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records
 from kafkalab.testing.pool import discard, start_lab
 from tests.support.clients.patients import HOUR_MS, PATIENT_NODES, Patients
+from tests.support.clusters.retention import LATE_RETENTION
 
 QUICK_GROUPS = {
     **PATIENT_NODES,
+    **LATE_RETENTION,
     "group.initial.rebalance.delay.ms": 0,
     "group.min.session.timeout.ms": 100,
     "group.consumer.min.heartbeat.interval.ms": 100,

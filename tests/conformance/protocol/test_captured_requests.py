@@ -25,6 +25,7 @@ from kafkalab.engine.telemetry.levels import ConnectionLevel
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.wording.voice import Voice
 from tests.support.clients.wire import METADATA, Wire, fetch, long_poll, produce
+from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for
 
 SAY = Voice()
@@ -32,7 +33,7 @@ SAY = Voice()
 
 @pytest.fixture(scope="module")
 def one_broker() -> Iterator[Lab]:
-    with Lab(brokers=1, controllers=1) as running:
+    with Lab(brokers=1, controllers=1, config=LATE_RETENTION) as running:
         yield running
 
 

@@ -8,9 +8,11 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.testing.defaults import TEST_SETTINGS
+from tests.support.clusters.retention import LATE_RETENTION
 
 QUICK = {
     **TEST_SETTINGS,
+    **LATE_RETENTION,
     "group.consumer.min.heartbeat.interval.ms": "100",
     "group.consumer.heartbeat.interval.ms": "100",
 }

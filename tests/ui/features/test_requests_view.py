@@ -29,6 +29,7 @@ from kafkalab.ui.shell.requests_focus import REQUEST, REQUESTS, Picked, requests
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.message_tree import MessageTree
 from tests.support.clients.wire import METADATA, Request, Wire, fetch, produce
+from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for
 from tests.support.window.clicks import click_in_sidebar, click_tab
 from tests.support.window.live_window import LiveWindow, live
@@ -42,7 +43,7 @@ LEFT = Qt.MouseButton.LeftButton
 @pytest.fixture(scope="module")
 def window_lab() -> Iterator[Lab]:
     small = {"offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1, "group.initial.rebalance.delay.ms": 0}
-    with Lab(brokers=2, controllers=1, port=0, config=small) as lab:
+    with Lab(brokers=2, controllers=1, port=0, config={**small, **LATE_RETENTION}) as lab:
         lab.create_topic("payments", partitions=1, replication_factor=1)
         lab.reassign("payments", 0, [1])
         lab.create_topic("replicated", partitions=1, replication_factor=2)

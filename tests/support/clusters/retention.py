@@ -1,0 +1,8 @@
+"""For clusters that are given records with fixed timestamps."""
+
+from __future__ import annotations
+
+from typing import Final
+
+LATE_RETENTION: Final = {"log.initial.task.delay.ms": "3600000"}
+"""By default, retention deletes such old records 30 s after the start, in the middle of whichever test runs then."""
