@@ -15,6 +15,8 @@ from kafkalab.engine.telemetry.events import Event, GroupStateChanged, TopicDele
 from kafkalab.engine.telemetry.findings import RequestId, Severity
 
 _COMMITS: Final = (ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT)
+EVENT_EARLY_MS: Final = 1.0
+"""The time of an event is rounded down to milliseconds, and a consumer can leave within one after its last request."""
 
 
 class _Sent(NamedTuple):
@@ -50,7 +52,7 @@ class NeverCommits(ClientDiagnosis):
             for client_id, group in [key for key in self.findings if key[1] in row.groups]:
                 self.resolve(client_id, group)
         elif not row.is_idle:
-            for member in self.cluster.members.of_client(seen.client_id, seen.at_ms):
+            for member in self.cluster.members.of_client(seen.client_id, seen.at_ms - EVENT_EARLY_MS):
                 if member.group not in self._committing and (seen.client_id, member.group) not in self._sent:
                     for part in seen.partitions:
                         if part.record_count and part.topic in member.topics:
@@ -165,9 +167,9 @@ class CommitsBackwards(ClientDiagnosis):
         # Tools and the window change the offsets of empty groups, and the window's requests are not captured.
         # An event may be read before the rows that preceded it, so its time is kept.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
-            self._void_ms["group", event.group_id] = event.at_ms
+            self._void_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
-            self._void_ms["topic", event.topic] = event.at_ms
+            self._void_ms["topic", event.topic] = event.at_ms + EVENT_EARLY_MS
 
 
 DIAGNOSES: Final = (NeverCommits, CommitsEachRecord, CommitsBackwards)
