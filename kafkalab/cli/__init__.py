@@ -22,7 +22,7 @@ from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
 from kafkalab.cli.record_files import add_record_files
-from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
+from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file, with_recording
 from kafkalab.engine.cluster.processes.log_format import log_to_stderr
 from kafkalab.engine.common.missing_parts import require_window
 
@@ -212,11 +212,15 @@ def simulate(
     jobs: Annotated[int, typer.Option(help="Processes; 0 is one for each processor.")] = 0,
     seconds: Annotated[float, typer.Option(help="Begin with no further seed after so long; 0 is no bound.")] = 0.0,
     shrink: Annotated[bool, typer.Option(help="Look for the least that makes the first wrong seed go wrong.")] = True,
+    record: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="Write a recording of the one seed, or of the first among many that goes wrong.")
+    ] = None,
 ) -> None:
     """The whole cluster from seeds, on virtual time: what may go wrong goes wrong, and nothing may be lost."""
     with modules_that_stay():
         from kafkalab.cli.simulate import run
 
+    check_record_file("simulate", record)
     raise typer.Exit(
         run(
             seeds=seeds,
@@ -236,6 +240,7 @@ def simulate(
             jobs=jobs,
             seconds=seconds,
             shrinks=shrink,
+            record=record,
             say=typer.echo,
         )
     )
@@ -247,11 +252,13 @@ def scenario(
     live: Annotated[bool, typer.Option("--live", help="On a cluster of real nodes instead of the simulator.")] = False,
     seed: Annotated[int, typer.Option(help="Of the simulator.")] = 1,
     keep: Annotated[bool, typer.Option("--keep", help="Keep the nodes' folders, and say where they are.")] = False,
+    record: RecordFile = None,
 ) -> None:
     """The failures that shaped Kafka, as scripts: each says step by step what it does, and whether the promise held."""
     from kafkalab.cli.scenario import run
 
-    raise typer.Exit(run(scenario_id, live=live, seed=seed, keep=keep, say=typer.echo))
+    check_record_file("scenario", record)
+    raise typer.Exit(run(scenario_id, live=live, seed=seed, keep=keep, record=record, say=typer.echo))
 
 
 add_record_files(commands)

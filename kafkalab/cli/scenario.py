@@ -7,8 +7,11 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Sequence
+from pathlib import Path
 from typing import Final
 
+from kafkalab.cli.recording import check_record_file
+from kafkalab.engine.recording.file import opening_line, path_of_part
 from kafkalab.scenarios.catalogue import SCENARIOS, find
 from kafkalab.scenarios.live_stage import LiveStage
 from kafkalab.scenarios.scenario import Scenario, Verdict, play
@@ -23,7 +26,7 @@ ALL: Final = "all"
 Say = Callable[[str], None]
 
 
-def run(scenario_id: str | None, *, live: bool, seed: int, keep: bool, say: Say) -> int:
+def run(scenario_id: str | None, *, live: bool, seed: int, keep: bool, say: Say, record: Path | None = None) -> int:
     """Run the command; returns the exit status."""
     if scenario_id is None:
         for scenario in SCENARIOS:
@@ -31,39 +34,49 @@ def run(scenario_id: str | None, *, live: bool, seed: int, keep: bool, say: Say)
             say(f"      {scenario.outcome}")
         return EXIT_OK
     if scenario_id == ALL:
-        return _run_all(SCENARIOS, live=live, seed=seed, say=say)
+        return _run_all(SCENARIOS, live=live, seed=seed, record=record, say=say)
     found = find(scenario_id)
     if found is None:
         say(f"There is no scenario {scenario_id!r}; there are {', '.join(scenario.id for scenario in SCENARIOS)}, and all.")
         return EXIT_USAGE
     say(f"{found.id}: {found.title} ({found.source})")
-    verdict = _play(found, live=live, seed=seed, keep=keep, tell=lambda step: say(f"{step.at_s:9.3f} s  {step.text}"))
+    verdict = _play(found, live=live, seed=seed, keep=keep, record=record, tell=lambda step: say(f"{step.at_s:9.3f} s  {step.text}"))
     if verdict.is_held:
         say(f"held: {found.outcome}")
     else:
         say(f"violated: {verdict.violation}")
     if verdict.kept is not None:
         say(f"the nodes' folders are in {verdict.kept}")
+    if record is not None:
+        say(f"recording: {opening_line(record)}")
     return EXIT_OK if verdict.is_held else EXIT_VIOLATED
 
 
-def _run_all(scenarios: Sequence[Scenario], *, live: bool, seed: int, say: Say) -> int:
+def _run_all(scenarios: Sequence[Scenario], *, live: bool, seed: int, record: Path | None, say: Say) -> int:
+    for scenario in scenarios:
+        check_record_file("scenario", record and path_of_part(record, scenario.id))
     violated = 0
     for scenario in scenarios:
-        verdict = _play(scenario, live=live, seed=seed, keep=False, tell=None)
+        verdict = _play(scenario, live=live, seed=seed, keep=False, record=record and path_of_part(record, scenario.id), tell=None)
         violated += not verdict.is_held
         outcome = "held" if verdict.is_held else f"violated: {verdict.violation}"
         say(f"{scenario.id:4} {verdict.stage_s:6.1f} s of the cluster, {verdict.wall_s:5.1f} s of yours  {outcome}")
+    if record is not None:
+        say(f"recordings: {path_of_part(record, '*')}")
     return EXIT_VIOLATED if violated else EXIT_OK
 
 
-def _play(scenario: Scenario, *, live: bool, seed: int, keep: bool, tell: Callable[[Step], None] | None) -> Verdict:
+def _play(scenario: Scenario, *, live: bool, seed: int, keep: bool, record: Path | None, tell: Callable[[Step], None] | None) -> Verdict:
     # The nodes' log only repeats what the steps show.
     logger = logging.getLogger("kafkalab.engine")
     level = logger.level
     logger.setLevel(logging.CRITICAL + 1)
     try:
-        stage: ScenarioStage = LiveStage(scenario.setup, tell=tell, keep=keep) if live else SimStage(scenario.setup, seed=seed, tell=tell)
+        stage: ScenarioStage = (
+            LiveStage(scenario.setup, tell=tell, keep=keep, record=record)
+            if live
+            else SimStage(scenario.setup, seed=seed, tell=tell, record=record)
+        )
         return play(scenario, stage, keep=keep)
     finally:
         logger.setLevel(level)

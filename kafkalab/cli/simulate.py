@@ -23,6 +23,7 @@ from kafkalab.engine.cluster.plan.settings import node_settings
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
+from kafkalab.engine.recording.file import opening_line
 from kafkalab.engine.simulation.nemesis import KINDS
 from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
@@ -52,6 +53,7 @@ class SimulateOptions:
     """No further seed is started after this time; 0 means no limit."""
     trace: Path | None = None
     shrinks: bool = True
+    record: Path | None = None
 
 
 @dataclass(slots=True)
@@ -103,6 +105,7 @@ def run(
     jobs: int,
     seconds: float,
     shrinks: bool,
+    record: Path | None = None,
     say: Say,
 ) -> int:
     """Run the command; returns the exit status."""
@@ -147,6 +150,7 @@ def run(
             seconds_max=seconds,
             trace=trace,
             shrinks=shrinks,
+            record=record,
         ),
         say,
     )
@@ -166,11 +170,21 @@ def simulate(options: SimulateOptions, say: Say) -> int:
             say(_story(outcomes))
             if options.trace is not None:
                 write_timeline(options.trace, outcomes, options.settings)
+        if options.record is not None and options.seeds > 1 and not outcomes.is_right and totals.wrong == 1:
+            # The same seed is the same run, so only this one pays for being recorded.
+            _run_one((outcomes.seed, options.settings), options.record)
         now_s = time.monotonic()
         if now_s - told_s >= PROGRESS_S:
             told_s = now_s
             say(totals.line(now_s - started_s))
     say(totals.line(time.monotonic() - started_s))
+    if options.record is not None:
+        is_recorded = totals.wrong or totals.seeds == options.seeds == 1
+        say(
+            f"recording: {opening_line(options.record)}"
+            if is_recorded
+            else "No seed went wrong, so none was recorded. --seed N records one."
+        )
     return EXIT_WRONG if totals.wrong else EXIT_OK
 
 
@@ -230,7 +244,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
         for seed in seeds:
             if time.monotonic() >= due_s:
                 return
-            yield _run_one((seed, options.settings))
+            yield _run_one((seed, options.settings), options.record if options.seeds == 1 else None)
         return
 
     def asked() -> Iterator[tuple[int, RunSettings]]:
@@ -268,9 +282,9 @@ def _end_with_parent() -> None:
         os._exit(EXIT_WRONG)
 
 
-def _run_one(task: tuple[int, RunSettings]) -> RunOutcomes:
+def _run_one(task: tuple[int, RunSettings], record: Path | None = None) -> RunOutcomes:
     seed, settings = task
-    outcomes = run_seed(seed, settings)
+    outcomes = run_seed(seed, settings, record=record)
     if outcomes.is_right:
         # The events of a successful run are not used, and passing them to the parent process takes time.
         outcomes.events = outcomes.events[-1:]

@@ -54,12 +54,19 @@ class LiveStage(ScenarioStage):
     """Runs a script on a ``Lab``.
 
     :param keep: whether to keep the nodes' folders when the stage is closed.
+    :param record: the file of a recording.
     """
 
     name = "live"
 
     def __init__(
-        self, setup: Setup, *, tell: Callable[[Step], None] | None = None, keep: bool = False, isolation: Isolation = "thread"
+        self,
+        setup: Setup,
+        *,
+        tell: Callable[[Step], None] | None = None,
+        keep: bool = False,
+        isolation: Isolation = "thread",
+        record: Path | None = None,
     ) -> None:
         self._kept = tempfile.mkdtemp(prefix="kafkalab-scenario-") if keep else None
         self.lab = Lab(
@@ -69,6 +76,7 @@ class LiveStage(ScenarioStage):
             isolation=isolation,
             config={**QUICK, **setup.config},
             log_dirs=setup.log_dirs,
+            record=record,
         )
         super().__init__(self.lab, tell)
         self._reader = self.lab.hub.open_reader(EVENTS_MAX)
@@ -112,6 +120,9 @@ class LiveStage(ScenarioStage):
         self._reader.close()
         for thread in asking:
             thread.join(REQUEST_WITHIN_S)
+
+    def note_failure(self, title: str, detail: str) -> None:
+        self.lab.note_failure(title, detail)
 
     def is_alive(self, node_id: int) -> bool:
         return self._node(node_id).state in ALIVE

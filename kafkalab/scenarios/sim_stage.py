@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.node_network import NodeNetwork
@@ -15,7 +16,9 @@ from kafkalab.engine.simulation.invariants import Invariants
 from kafkalab.engine.simulation.loop import SimLoop
 from kafkalab.engine.simulation.machine import WALL_START_MS
 from kafkalab.engine.simulation.node import SimNode
+from kafkalab.engine.simulation.recorder import record_world
 from kafkalab.engine.simulation.world import SimWorld
+from kafkalab.engine.telemetry.recorded import CommandGiven
 from kafkalab.scenarios.stage import (
     CLIENT_ID,
     QUICK,
@@ -37,11 +40,14 @@ class SimStage(ScenarioStage):
     :param seed: determines all random choices.
     :param watched: whether to check the simulator's invariants after every step, in addition to the script's own
     checks.
+    :param record: the file of a recording.
     """
 
     name = "simulator"
 
-    def __init__(self, setup: Setup, *, seed: int = 1, watched: bool = True, tell: Callable[[Step], None] | None = None) -> None:
+    def __init__(
+        self, setup: Setup, *, seed: int = 1, watched: bool = True, tell: Callable[[Step], None] | None = None, record: Path | None = None
+    ) -> None:
         self.world = SimWorld(
             seed,
             brokers=setup.brokers,
@@ -50,6 +56,7 @@ class SimStage(ScenarioStage):
             log_dirs=setup.log_dirs,
         )
         super().__init__(self.world, tell)
+        self._recorder = None if record is None else record_world(self.world, record, source="scenario", title="")
         if watched:
             Invariants(self.world, unclean=setup.may_lose)
         self._began_ms = 0.0
@@ -83,6 +90,15 @@ class SimStage(ScenarioStage):
         for loop in list(self._asking):
             self._hang_up(loop)
         self.world.close()
+
+    def carry_out(self, call: Call) -> Any:
+        if self._recorder is not None:
+            self._recorder.note(CommandGiven(at_ms=WALL_START_MS + self.world.now_ms, node_id=-1, name=call.name, text=call.text()))
+        return super().carry_out(call)
+
+    def note_failure(self, title: str, detail: str) -> None:
+        if self._recorder is not None:
+            self._recorder.note_failure(title, detail)
 
     def is_alive(self, node_id: int) -> bool:
         return self.world.nodes[node_id].is_alive

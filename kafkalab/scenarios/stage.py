@@ -209,6 +209,10 @@ class ScenarioStage(ForwardedCommands, ABC):
     def close(self) -> None:
         """Stop all nodes."""
 
+    @abstractmethod
+    def note_failure(self, title: str, detail: str) -> None:
+        """Mark the present as the moment at which the stage's recording opens, if it has one."""
+
     def carry_out(self, call: Call) -> Any:
         return call.carry_out(self._cluster)
 

@@ -185,7 +185,7 @@ def test_the_command_prints_the_failing_seed_its_faults_and_its_timeline(tmp_pat
     episodes = [Episode("kill", 5.0, 10.0, (1,)), Episode("pause", 8.0, 10.0, (2,)), Episode("cut", 9.0, 10.0, (2, 3))]
     _, run = _failing_with(episodes[1])
 
-    def run_with_all(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None) -> RunOutcomes:
+    def run_with_all(seed: int, settings: RunSettings, some: Sequence[Episode] | None = None, record: None = None) -> RunOutcomes:
         return run(seed, settings, episodes if some is None else some)  # type: ignore[operator,no-any-return]
 
     monkeypatch.setattr(kafkalab.cli.simulate, "run_seed", run_with_all)

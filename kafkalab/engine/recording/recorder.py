@@ -20,7 +20,8 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX, TelemetryHub
 from kafkalab.engine.telemetry.recorded import FailureNoted
 
-_log = logging.getLogger(__name__)
+_log = logging.getLogger("kafkalab.recording")
+"""Not below the engine's logger, which the simulator and the scenarios silence."""
 
 POLL_MS: Final = 250.0
 EVENTFUL_POLL_MS: Final = 50.0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 from random import Random
 from typing import Final
 
@@ -26,6 +27,7 @@ from kafkalab.engine.simulation.extras import (
 from kafkalab.engine.simulation.history import Anomaly, History, Outcome, check_history
 from kafkalab.engine.simulation.invariants import Invariants
 from kafkalab.engine.simulation.nemesis import KINDS, Episode, plan
+from kafkalab.engine.simulation.recorder import record_world
 from kafkalab.engine.simulation.telemetry import TimedEvent
 from kafkalab.engine.simulation.transfers import TransferClients, start_transfers
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS, WideNemesis, plan_wide_faults
@@ -146,10 +148,14 @@ def settings_of_seed(rng: Random) -> dict[str, str]:
 
 
 @collecting_rarely()
-def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequence[Episode] | None = None) -> RunOutcomes:
+def run_seed(
+    seed: int, settings: RunSettings = RunSettings(), episodes: Sequence[Episode] | None = None, *, record: Path | None = None
+) -> RunOutcomes:
     """Run a seed.
 
     :param episodes: the faults, instead of those from the seed; everything else stays the same.
+    :param record: the file of a recording.
+    :raises RecordingError: when that cannot be made.
     """
     started_s = time.perf_counter()
     rng = Random(f"{seed}/settings")
@@ -167,6 +173,7 @@ def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequenc
         dynamic=dynamic,
         spare_controllers=int(dynamic and rng.random() < 0.7),
     )
+    recorder = None if record is None else record_world(world, record, source="simulate", title=f"seed {seed}")
     invariants = Invariants(world)
     history = History()
     outcomes = RunOutcomes(seed)
@@ -199,6 +206,8 @@ def run_seed(seed: int, settings: RunSettings = RunSettings(), episodes: Sequenc
     outcomes.compactions = sum(isinstance(timed.event, LogCompacted) for timed in world.sink.events)
     outcomes.digest = world.network.digest
     outcomes.events = list(world.sink.events)
+    if recorder is not None and not outcomes.is_right:
+        recorder.note_failure(f"seed {seed}", outcomes.detail)
     world.close()
     outcomes.wall_s = time.perf_counter() - started_s
     return outcomes

@@ -141,14 +141,16 @@ class LinkControl:
         touched = {party for direction in directions for party in direction if party != CLIENTS}
         for node_id in sorted(touched):
             self._apply(node_id)
-        if not self._faults:
-            self._hub.level(LinksKey(), None)
-            return
-        links = tuple(
-            LinkState(fault.source, fault.target, fault.is_cut, fault.delay_ms, fault.jitter_ms, fault.loss, fault.bytes_per_second)
-            for _, fault in sorted(self._faults.items())
-        )
-        self._hub.level(LinksKey(), LinksLevel(links=links))
+        self._hub.level(LinksKey(), links_level(fault for _, fault in sorted(self._faults.items())))
+
+
+def links_level(faults: Iterable[LinkFault]) -> LinksLevel | None:
+    """The level that reports these faults; None without any."""
+    links = tuple(
+        LinkState(fault.source, fault.target, fault.is_cut, fault.delay_ms, fault.jitter_ms, fault.loss, fault.bytes_per_second)
+        for fault in faults
+    )
+    return LinksLevel(links=links) if links else None
 
 
 def describe_fault(fault: LinkFault) -> str:

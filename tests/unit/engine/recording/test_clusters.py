@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+import importlib
+import logging
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from typer.testing import CliRunner
 
 from kafkalab import HostError, Lab
+from kafkalab.cli import commands
 from kafkalab.engine.capture.partitions import partitions_of
 from kafkalab.engine.recording.file import RecordingError, open_recording
 from kafkalab.engine.recording.recording import Recording
-from kafkalab.engine.telemetry.events import TopicCreated
+from kafkalab.engine.simulation.environment import SimulationFailed
+from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
+from kafkalab.engine.telemetry.events import NodeKilled, TopicCreated
 from kafkalab.engine.telemetry.hub import EVENTS_KEPT_MAX
-from kafkalab.engine.telemetry.levels import ReplicaKey, TopicKey
+from kafkalab.engine.telemetry.levels import LedgerKey, LinksKey, ReplicaKey, TopicKey
 from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
 from kafkalab.ui.model.cluster import ClusterModel
 from tests.support.clients.wire import Wire, long_poll, produce
@@ -61,7 +67,8 @@ def test_a_file_that_is_no_recording_keeps_a_lab_from_starting(path: Path) -> No
     assert path.read_text() == "a thesis"
 
 
-@pytest.mark.parametrize("words", [["serve"], ["exec"], ["audit"]])
+@pytest.mark.thorough
+@pytest.mark.parametrize("words", [["serve"], ["exec"], ["audit"], ["scenario", "R1"], ["simulate"]])
 def test_commands_refuse_such_a_file_before_they_begin(path: Path, words: list[str]) -> None:
     path.write_text("a thesis")
     command = ["--", sys.executable] if words[0] in ("exec", "audit") else []
@@ -125,3 +132,42 @@ def test_exec_records_a_failure_and_names_the_file(path: Path) -> None:
     assert done.returncode == 7 and "kafkalab exec: recording: kafkalab open " in done.stderr
     assert [event.detail for event in open_recording(path).events() if isinstance(event, FailureNoted)] == ["exit status 7"]
     assert b"hunter-two" not in b"".join(block.unpack() for block in blocks_of(path))
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_recording_does_not_change_a_simulated_run(path: Path, seed: int) -> None:
+    settings = RunSettings(minutes=0.4, partitions=3, is_wide=True)
+    plain, recorded = run_seed(seed, settings), run_seed(seed, settings, record=path)
+    assert (recorded.digest, recorded.notes, recorded.acknowledged) == (plain.digest, plain.notes, plain.acknowledged)
+    opened = open_recording(path)
+    assert opened.about.is_virtual_time and opened.end_ms - opened.start_ms == pytest.approx(plain.virtual_ms, abs=1)
+    assert len(list(opened.events())) >= len(plain.events) and len(model_of(opened).topics["orders"].partitions) == 3
+    assert sum(one.acknowledged for one in last_levels(opened)[LedgerKey("orders")].producers) > 0
+
+
+def test_a_scenario_is_recorded_with_its_commands_and_faults(path: Path) -> None:
+    result = CliRunner().invoke(commands, ["scenario", "R1", "--record", str(path)])
+    assert result.exit_code == 0 and "recording: kafkalab open " in result.output
+    opened = open_recording(path)
+    assert {CommandGiven, NodeKilled} <= set(map(type, opened.events())) and opened.about.failure_ms is None
+    assert any(frame.levels.get(LinksKey()) for frame in opened.frames())
+
+
+def test_among_many_seeds_the_first_wrong_one_is_recorded(
+    path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    wrong_seeds, recorded = set[int](), []
+
+    def run(seed: int, settings: RunSettings, record: Path | None = None) -> RunOutcomes:
+        recorded.extend([(seed, record)] if record else [])
+        return RunOutcomes(seed, SimulationFailed("error", "", seed=seed, at_ms=0) if seed in wrong_seeds else None)
+
+    # The command silences this logger; the fixture restores it.
+    caplog.set_level(logging.CRITICAL, "kafkalab.engine")
+    monkeypatch.setattr(importlib.import_module("kafkalab.cli.simulate"), "run_seed", run)
+    words = ["simulate", "--seeds", "3", "--jobs", "1", "--no-shrink", "--record", str(path)]
+    assert "No seed went wrong, so none was recorded." in CliRunner().invoke(commands, words).output and not recorded
+    wrong_seeds |= {2, 3}
+    assert "recording: kafkalab open " in CliRunner().invoke(commands, words).output and recorded == [(2, path)]

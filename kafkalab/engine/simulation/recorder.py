@@ -1,0 +1,75 @@
+"""Records a simulated cluster on its virtual time. It adds timers but draws no random number, so the run stays that of its seed."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+from kafkalab.engine.cluster.nodes.link_faults import links_level
+from kafkalab.engine.cluster.snapshot import keys_of_node
+from kafkalab.engine.recording.about import About, RecordedNode
+from kafkalab.engine.recording.recorder import Recorder
+from kafkalab.engine.simulation.ledger_judge import keep_ledger
+from kafkalab.engine.simulation.machine import WALL_START_MS
+from kafkalab.engine.simulation.world import SimWorld
+from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStopped
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, Level, LevelKey, LinksKey, RulesKey
+from kafkalab.engine.telemetry.rules import RulesLevel
+
+
+def record_world(world: SimWorld, path: Path, *, source: str, title: str) -> Recorder:
+    """Record a world that has not started yet. The file is complete when the world is closed.
+
+    :raises RecordingError: when the file cannot be made.
+    """
+    nodes = tuple(
+        RecordedNode(node_id=node_id, is_broker=node.is_broker, is_controller=node.is_controller) for node_id, node in world.nodes.items()
+    )
+    about = About(source=source, title=title, cluster_id=world.cluster_id, nodes=nodes, is_virtual_time=True)
+    host = _Host(world)
+    if not world.sink.keeps_ledger:
+        keep_ledger(world)
+    recorder = Recorder(host.hub, about, path, host.now_ms)
+
+    def poll() -> None:
+        host.report_faults()
+        recorder.poll()
+        world.at(world.now_ms + recorder.pause_ms, poll)
+
+    poll()
+    world.closers.insert(0, recorder.close)
+    return recorder
+
+
+class _Host:
+    """Feeds a hub as the host of a live cluster does."""
+
+    def __init__(self, world: SimWorld) -> None:
+        self.hub = TelemetryHub()
+        self._world = world
+        self._faults: dict[LevelKey, Level | None] = {}
+        world.sink.watchers.append(self._heard)
+        world.sink.level_watchers.append(self.hub.level)
+
+    def now_ms(self) -> float:
+        return WALL_START_MS + self._world.now_ms
+
+    def report_faults(self) -> None:
+        world = self._world
+        faults: dict[LevelKey, Level | None] = {
+            LinksKey(): links_level(world.network.faults),
+            RulesKey(): RulesLevel(rules=tuple(rules)) if (rules := world.rules()) else None,
+        }
+        for node_id, node in world.nodes.items():
+            faults[ClockKey(node_id)] = ClockLevel(offset_seconds=node.offset_ms / 1000) if node.offset_ms else None
+        for key, level in faults.items():
+            if level != self._faults.get(key):
+                self.hub.level(key, level)
+        self._faults = faults
+
+    def _heard(self, event: Event) -> None:
+        # A node's own clock may be wrong.
+        self.hub.emit(replace(event, at_ms=self.now_ms()))
+        if isinstance(event, NodeStopped | NodeKilled | NodeCrashed):
+            self.hub.forget(keys_of_node(event.node_id, self.hub.levels()))
