@@ -107,7 +107,7 @@ class _Watch:
         history, progress = self._history, self._progress
         rows = history.update(self._host.read_requests(history.cursor, sync=not is_running)).finished
         if self._plan is not None and progress.struck is None:
-            hit = next((row for row in (*rows, *history.unfinished) if row.rule is not None), None) or self._held_row()
+            hit = next((row for row in (*rows, *history.unfinished) if row.rule is not None), None)
             steps = self._plan.fault.steps
             if hit is not None and steps is None:
                 progress.strike(hit, hit.arrived_ms)
@@ -116,11 +116,6 @@ class _Watch:
                 self._steps = steps(self._host, hit.node_id)
         for row in rows:
             progress.take(row)
-
-    def _held_row(self) -> Row | None:
-        """A waiting row lacks its rule if it was captured before the verdict of the rule book came."""
-        held = {(one.node_id, one.connection_id, one.api) for one in self._host.held()}
-        return next((row for row in self._history.unfinished if (row.node_id, row.connection.id, row.api) in held), None)
 
     def _step(self) -> None:
         if (note := next(self._steps, None)) is None:

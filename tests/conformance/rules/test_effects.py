@@ -324,6 +324,20 @@ def test_a_held_request_is_listed_edited_and_released(lab: Lab, client: RawClien
             lab.release(held.id)
 
 
+def test_a_waiting_row_gets_its_rule_when_the_verdict_comes_late(
+    lab: Lab, client: RawClient, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    runner, questions = lab._supervisor.nodes[1].runner, []
+    referee = runner.referee
+    monkeypatch.setattr(runner, "referee", lambda *question: questions.append(question))
+    with ThreadPoolExecutor() as pool, lab.add_rule("Produce", topic=topic, hold=True) as rule:
+        pool.submit(produce_apart, lab, topic)
+        (undecided,) = wait_for(lambda: lab.requests("Produce", topic=topic) or None, "the request")
+        referee(*questions[0])
+        lab.wait_until_held()
+        assert (undecided.rule, lab.requests("Produce", topic=topic)[0].rule.rule_id) == (None, rule.id)
+
+
 def test_a_held_request_is_answered_with_an_error(lab: Lab, client: RawClient, topic: str) -> None:
     with ThreadPoolExecutor() as pool, lab.add_rule("Produce", partition=0, hold=True):
         sent = pool.submit(produce_apart, lab, topic, 0, 1)

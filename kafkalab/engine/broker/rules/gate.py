@@ -172,6 +172,7 @@ class RuleGate:
     def _apply(self, request: InterceptedRequest, hit: RuleState, number: int, subjects: Sequence[RuleSubject]) -> None:
         rule, services = hit.rule, request.services
         self._report(request.ctx, hit, number, subjects)
+        request.connection.ruled()
         wait = partial(self._wait, request, hit, number, subjects)
         match rule.effect:
             case Effect.ERROR:
