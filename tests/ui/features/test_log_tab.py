@@ -96,3 +96,8 @@ def test_without_topics_the_tab_offers_to_create_one(make_window: MakeWindow, mo
     assert view.topic_name == "" and not view.picture.isVisible()
     view.apply(SampleCluster().feed(model))
     assert view.topic_name == "orders" and view.picture.isVisible()
+    for partition in model.topics["orders"].partitions.values():
+        assert partition.leader_replica is not None
+        partition.leader_replica.log_end_offset = int(partition.partition == 2)
+    view.refresh()
+    assert view.chooser.currentText() == "Partition 2", "where the first record went"

@@ -24,7 +24,7 @@ ALL: Final = -1
 
 
 class TopicView(StageView):
-    """Shows the topic on which the actions work, at first its first partition."""
+    """Shows the topic on which the actions work, at first its first partition that has records."""
 
     PARTS = (Part.TOPICS, Part.PARTITIONS, Part.REPLICAS, Part.RATES)
 
@@ -33,7 +33,7 @@ class TopicView(StageView):
         self._context = context
         self.topic_name = ""
         """Empty while there is no topic."""
-        self._number = 0  # of the partition on show, or ALL
+        self._number: int | None = None  # of the partition on show, or ALL; None while none is chosen and all are empty
         self.chooser = Chooser(tr("Partition"))
         self.chooser.setMinimumWidth(132)
         self.panel = LogPanel(context, self._scene, self.chooser)
@@ -79,10 +79,12 @@ class TopicView(StageView):
 
     def _take_topic(self) -> None:
         if (name := self._context.topic) != self.topic_name:
-            self.topic_name, self._number = name, 0
+            self.topic_name, self._number = name, None
+        if self._number is None and (topic := self._context.cluster.topics.get(name)) is not None:
+            self._number = next((one.partition for one in topic.sorted_partitions if one.log_end_offset > one.log_start_offset), None)
 
     def _partition(self) -> Partition | None:
-        return self._context.cluster.partition(self.topic_name, self._number)
+        return self._context.cluster.partition(self.topic_name, self._number or 0)
 
     def _scene(self) -> Scene:
         cluster = self._context.cluster

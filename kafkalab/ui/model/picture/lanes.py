@@ -108,6 +108,7 @@ class Lane:
     tip: str = ""
     colour: int = -1  # of the topic
     log: range = range(0)  # the offsets in its files
+    is_reported: bool = False  # otherwise an empty ``log`` says nothing
     spans: list[Span] = field(default_factory=list)
     holes: Sequence[tuple[int, int]] = ()  # sorted; not among the spans, because there are hundreds
     holes_from: int = 0  # before it, only the segments tell how many offsets are empty

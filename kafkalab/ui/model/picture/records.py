@@ -42,7 +42,7 @@ def fill_lane(lane: Lane, cluster: ClusterModel, partition: Partition, replica: 
     lane.segments, lane.diverges_at = replica.segment_list, diverges_at(partition, replica)
     lane.holes, lane.holes_from = replica.outline.holes, replica.outline.holes_from
     is_main = replica is main_replica(partition)
-    lane.omitted = _omitted_words(replica)
+    lane.omitted, lane.is_reported = _omitted_words(replica), replica.log_end_offset >= 0
     spans = [
         *([Span(lane.log.start, lane.segments[0].base_offset, Kind.COMMITTED, lane.omitted)] if lane.omitted and is_main else []),
         *_replication(partition, replica, lane),

@@ -86,7 +86,7 @@ class Drawing:
         self._painter, self._theme, self._scene, self._area, self._names_width = painter, theme, scene, area, names_width
         self._font = ui_font(FONT_SECONDARY_PX)
         self._legend: dict[Kind, Look] = {}
-        self._has_segment_lines = False
+        self._segment_words = ""
         self.labels: list[Label] = []
 
     def draw(self, lanes: Sequence[Placed]) -> None:
@@ -94,6 +94,8 @@ class Drawing:
         self._painter.fillRect(self._area, colour(self._theme.panel))
         for one in lanes:
             self._draw_cells(one) if one.axis.has_cells else self._draw_bars(one)
+            if one.lane.is_reported and not one.lane.log and one.lane.log.start == one.axis.first:
+                self._write(one.axis.left + 8, one.top + CELL_HEIGHT / 2, tr("no records"), self._theme.muted)
             self._draw_segments(one)
             self._draw_notes(one)
             self._draw_marks(one.lane.marks, [one], one.top - LINE_HEIGHT / 2 - 2, 1)
@@ -197,7 +199,9 @@ class Drawing:
         if places := [round(axis.x_of(segment.base_offset)) - 2 for segment in segments if first <= segment.base_offset <= log.stop]:
             self._fill([QRectF(x, one.top, 2, CELL_HEIGHT) for x in places], self._theme.panel)
             self._draw_segment_lines(places, one.top, CELL_HEIGHT)
-            self._has_segment_lines = True
+            self._segment_words = self._segment_words or tr("a segment begins")
+        if len(segments) < len(one.lane.segments_within(axis.first, axis.end)):
+            self._segment_words = tr("a segment begins; zoom in for the narrow ones")
 
     def _draw_segment_lines(self, places: Sequence[float], top: float, height: float) -> None:
         parts = ((top - 3, 1, height + 6), (top - 4, 4, 1), (top + height + 3, 4, 1))
@@ -297,7 +301,7 @@ class Drawing:
 
     def _draw_legend(self) -> None:
         """Name the kinds that are in sight. Without room for all, the ordinary ones are left out."""
-        entries: list[tuple[Look | None, str]] = [(None, tr("a segment begins"))] if self._has_segment_lines else []
+        entries: list[tuple[Look | None, str]] = [(None, self._segment_words)] if self._segment_words else []
         entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in Kind if kind in self._legend]
         widths = [text_width(words, self._font) + 44 for _, words in entries]
         while sum(widths) > self._area.width() and len(entries) > 1:

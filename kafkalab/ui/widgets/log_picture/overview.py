@@ -23,6 +23,7 @@ from kafkalab.ui.widgets.painting import colour, draw_text, pen, rounded, text_w
 
 HEIGHT: Final = 22
 FRAME_WIDTH_MIN: Final = 6.0
+TEETH_APART: Final = 3
 
 
 class Overview(QWidget):
@@ -55,7 +56,11 @@ class Overview(QWidget):
             width = max(FRAME_WIDTH_MIN, axis.x_of(one.axis.end) - axis.x_of(one.axis.first))
             frame = QRectF(min(axis.x_of(one.axis.first), axis.right - width), 0, width, HEIGHT)
             rounded(painter, frame, 3, theme.selection, None)
-            for segment in one.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step)):
+            wide = one.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step))
+            # Segments that are too narrow for a line of their own make a comb.
+            for tooth in {axis.x_of(segment.base_offset) // TEETH_APART for segment in set(one.lane.segments).difference(wide)}:
+                painter.fillRect(QRectF(tooth * TEETH_APART, 1, 1, HEIGHT / 2), colour(theme.off))
+            for segment in wide:
                 left = round(axis.x_of(segment.base_offset))
                 room = QRectF(left + 6, 0, axis.x_of(segment.end_offset) - left - 8, HEIGHT)
                 if left:
