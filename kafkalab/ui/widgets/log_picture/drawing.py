@@ -97,6 +97,7 @@ class Drawing:
             if one.lane.is_reported and not one.lane.log and one.lane.log.start == one.axis.first:
                 self._write(one.axis.left + 8, one.top + CELL_HEIGHT / 2, tr("no records"), self._theme.muted)
             self._draw_segments(one)
+            self._draw_gone(one)
             self._draw_notes(one)
             self._draw_marks(one.lane.marks, [one], one.top - LINE_HEIGHT / 2 - 2, 1)
         if lanes and self._scene.is_one_partition:
@@ -192,6 +193,13 @@ class Drawing:
             self._fill(boxes, look.fill)
             rounded(self._painter, one.box(lane.log.start, lane.log.stop), BAR_RADIUS, None, look.outline)
 
+    def _draw_gone(self, one: Placed) -> None:
+        """Records that the log no longer has are a strip below it."""
+        for span in sorted((span for span in one.lane.spans if span.is_gone), key=lambda span: RANK[span.kind]):
+            if span.first < one.axis.end and one.axis.first < span.end:
+                box = one.box(span.first, span.end)
+                draw_box(self._painter, QRectF(box.left(), box.bottom() + 3, box.width(), 6), self._look(one.lane, span.kind), BAR_RADIUS)
+
     def _draw_segments(self, one: Placed) -> None:
         axis, log = one.axis, one.lane.log
         segments = one.lane.wide_segments(axis.first, axis.end, ceil(SEGMENT_WIDTH_MIN / axis.step))
@@ -219,7 +227,7 @@ class Drawing:
     # --- words ---------------------------------------------------------------------------------
 
     def _draw_notes(self, one: Placed) -> None:
-        """A bracket with words below the records that need them. Records that are gone are a strip there."""
+        """A bracket with words below the records that need them."""
         painter, axis, top = self._painter, one.axis, one.top + CELL_HEIGHT + 3
         room = LabelRows(self._names_width, self._area.right() - 4)
         for span in sorted((span for span in one.lane.spans if span.note), key=lambda span: (-RANK[span.kind], -span.first)):
@@ -231,10 +239,6 @@ class Drawing:
             box, words, tone = one.box(span.first, span.end), span.note, self._theme.tone(KIND_TONES.get(span.kind, Tone.MUTED))
             if not is_in_sight:
                 words = f"◂ {words}" if span.end <= axis.first else f"{words} ▸"
-            elif span.is_gone:
-                strip = QRectF(box.left(), top, box.width(), 6)
-                painter.fillRect(strip, colour(tone, 60))
-                rounded(painter, strip, 1, None, pen(tone, 1.0, (3, 2)))
             words = elided(words, self._font, axis.width)
             width = text_width(words, self._font)
             if (found := room.take(width, min(max(box.left(), self._names_width), axis.right - width), box.right() - width)) is None:
