@@ -10,7 +10,6 @@ from typing import Final
 
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
-from kafkalab.engine.common.texts import translatable
 from kafkalab.testing.command_cluster import CommandCluster
 from kafkalab.testing.process_tree import ProcessTree
 from kafkalab.testing.report import finding_lines
@@ -47,7 +46,7 @@ class Execution:
             if status and (record := self._options.record) is not None and record.path is not None:
                 from kafkalab.engine.recording.file import opening_line
 
-                cluster.host.note_failure(record.title, translatable("exit status {status}").format(status=status))
+                cluster.host.note_failure(record.title, f"exit status {status}")
                 lines.append(f"recording: {opening_line(record.path)}")
             # The command's status counts, also if standard error is closed.
             with suppress(OSError):

@@ -258,3 +258,20 @@ def test_a_flood_of_requests_displaces_only_itself_and_its_end_is_written_last(p
 
 def test_the_line_that_opens_a_file_never_names_a_moment_before_the_failure() -> None:
     assert file.opening_line(Path("run.kafkalab"), 1.2341) == "kafkalab open run.kafkalab --at +1.235"
+
+
+# --- what users have stored --------------------------------------------------------------------------
+
+
+def test_a_file_of_format_1_opens_whole() -> None:
+    """A short run of a lab. Its last frame was added, and has one value of each class of that time."""
+    opened = open_recording(Path(__file__).with_name("format-1.kafkalab"))
+    *run, last = frames = list(opened.frames())
+    assert (opened.warning, opened.about.source, [node.node_id for node in opened.about.nodes]) == ("", "Lab", [1, 101])
+    assert (len(frames), sum(len(one.events) for one in frames), sum(len(one.levels) for one in frames)) == (18, 74, 86)
+    assert (len(set(map(type, last.events))), len(set(map(type, last.levels.values())))) == (54, 22)
+    assert next(event for event in last.events if isinstance(event, NodeKilled)).cause.values["part0"].values["count"] == 12_345
+    (failed,) = (frame for frame in run if frame.at_ms == opened.about.failure_ms)
+    assert failed.events[-1].title == "test_pay"
+    writes = [(row.error, record.value) for row in rows_of(opened) for part in partitions_of(row) for record in part.records()]
+    assert writes == [("", b"paid"), ("", b"paid"), ("NOT_ENOUGH_REPLICAS", b"refused")]
