@@ -64,9 +64,13 @@ def _ranges(found: Iterable[tuple[int, int, int]]) -> dict[int, tuple[range, ...
     return {partition: tuple(ranges) for partition, ranges in by_partition.items()}
 
 
+def in_words(counts: Mapping[str, object]) -> str:
+    """Such as ``9 acknowledged, at least 0 lost``. Values that are no counts are left out."""
+    return ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in counts.items() if isinstance(value, LedgerCount))
+
+
 def _words(counts: Any) -> str:
-    values = ((one.name, getattr(counts, one.name)) for one in fields(counts))
-    return ", ".join(f"{value} {name.replace('_', ' ')}" for name, value in values if isinstance(value, LedgerCount))
+    return in_words({one.name: getattr(counts, one.name) for one in fields(counts)})
 
 
 @dataclass(frozen=True, slots=True)

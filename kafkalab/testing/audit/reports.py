@@ -12,6 +12,7 @@ from typing import Any, Final
 from xml.etree import ElementTree
 
 from kafkalab.engine.common.texts import one_line
+from kafkalab.engine.ledger.statement import in_words
 from kafkalab.testing.audit.verdicts import AuditVerdict, Case
 from kafkalab.testing.report import finding_lines
 
@@ -45,6 +46,7 @@ def case_lines(case: Case, earlier: Sequence[Case]) -> Iterator[str]:
     """The text of a case. Kinds of findings that an earlier case has shown are only named."""
     yield f"{case.name:<19}{_headline(case)}"
     yield f"    {one_line(case.text)}"
+    yield from (f"    {line}" for line in _ledger_lines(case))
     shown = {finding.kind for other in earlier for finding in other.findings}
     yield from (f"    {line}" for line in finding_lines([finding for finding in case.findings if finding.kind not in shown]))
     if again := sorted(shown & {finding.kind for finding in case.findings}):
@@ -77,9 +79,13 @@ def as_junit(report: Report) -> str:
     suite = ElementTree.SubElement(root, "testsuite", {"name": one_line(f"kafkalab audit -- {shlex.join(report.command)}"), **counts})
     for case in report.cases:
         test = ElementTree.SubElement(suite, "testcase", classname=SUITE, name=case.name, time=f"{_duration_s(case):.3f}")
+        if case.counts:
+            properties = ElementTree.SubElement(test, "properties")
+            for name, count in case.counts.items():
+                ElementTree.SubElement(properties, "property", name=name, value=str(count))
         if case.verdict in (AuditVerdict.FAILED, AuditVerdict.NOT_APPLICABLE):
             ElementTree.SubElement(test, "failure" if case.verdict is AuditVerdict.FAILED else "skipped", message=one_line(case.text))
-        lines = [_headline(case), one_line(case.text), *map(str, case.findings)]
+        lines = [_headline(case), one_line(case.text), *_ledger_lines(case), *map(str, case.findings)]
         ElementTree.SubElement(test, "system-out").text = "\n".join(lines)
         if case.output:
             ElementTree.SubElement(test, "system-err").text = "\n".join(_printable(case.output))
@@ -106,9 +112,15 @@ def _case_fields(case: Case) -> dict[str, Any]:
         "recovery_s": None if case.recovery_s is None else round(case.recovery_s, 3),
         "duration_s": round(_duration_s(case), 3),
         "exit_status": case.run.status if case.run else None,
+        "ledger": {name: int(count) for name, count in case.counts.items()},
+        "lower_bounds": [name for name, count in case.counts.items() if count.is_lower_bound],
         "findings": [{name: getattr(finding, name) for name in FINDING_FIELDS} for finding in case.findings],
         "output": case.output,
     }
+
+
+def _ledger_lines(case: Case) -> list[str]:
+    return [f"records: {in_words(case.counts)}"] if case.counts else []
 
 
 def _headline(case: Case) -> str:

@@ -14,6 +14,7 @@ from kafkalab.engine.capture.row import Row
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
+from kafkalab.testing.audit.counts import counts_of
 from kafkalab.testing.audit.faults import Fault, Steps
 from kafkalab.testing.audit.feed import Feed, feeding
 from kafkalab.testing.audit.output import OutputTail
@@ -159,6 +160,7 @@ class _Watch:
             steady_work=progress.steady_work(now_ms),
             strike=self._strike(self._plan, progress.struck, now_ms) if self._plan and progress.struck else None,
             findings=tuple(self._host.findings()),
+            counts=counts_of(self._host),
         )
 
     def _strike(self, plan: TrialPlan, row: Row, now_ms: float) -> Strike:

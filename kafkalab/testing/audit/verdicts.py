@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Final
 
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rules import Effect
+from kafkalab.testing.audit.counts import Counts
 from kafkalab.testing.audit.faults import Fault
 from kafkalab.testing.audit.progress import WRITING, Work
 
@@ -55,6 +56,7 @@ class Run:
     steady_work: frozenset[Work] = frozenset()
     strike: Strike | None = None
     findings: tuple[Finding, ...] = ()
+    counts: Counts = field(default_factory=dict)
     output: str = ""
 
 
@@ -75,6 +77,10 @@ class Case:
     @property
     def findings(self) -> tuple[Finding, ...]:
         return self.run.findings if self.run else ()
+
+    @property
+    def counts(self) -> Counts:
+        return self.run.counts if self.run else {}
 
     @property
     def output(self) -> str:

@@ -81,6 +81,10 @@ def test_a_quick_program_survives_a_moved_leader_and_not_a_failed_commit(tmp_pat
     assert not cases["moved-leader"]["output"]
     junit = ElementTree.parse(tmp_path / "out" / "audit.xml")
     assert "sent \\x00" in junit.findtext(".//testcase[failure]/system-err")
+    counts = cases["moved-leader"]["ledger"]
+    assert counts["acknowledged"] > 0 and counts["lost"] == counts["duplicated"] == 0
+    assert f"    records: {counts['acknowledged']} acknowledged, 0 lost, 0 duplicated, " in text
+    assert junit.find(".//testcase[@name='moved-leader']/properties/property[@name='lost']").get("value") == "0"
 
 
 @pytest.mark.thorough

@@ -1,0 +1,27 @@
+"""The ledger's counts of one run."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from kafkalab.engine.cluster.host import ClusterHost
+from kafkalab.engine.ledger.statement import LedgerCount
+from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerLevel, is_lower_bound
+from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
+
+Counts = Mapping[str, LedgerCount]
+"""By name, for all topics together."""
+
+
+def counts_of(host: ClusterHost) -> Counts:
+    """The producers' counts if the program has written, and the groups' if it has read in one. The audit's feed is left out."""
+    host.flush_telemetry()
+    levels = [level for level in host.hub.levels().values() if isinstance(level, LedgerLevel)]
+    producers = [row for level in levels for row in level.producers if not row.client_id.startswith(OWN_CLIENT_PREFIXES)]
+    groups = [row for level in levels for row in level.groups]
+    return {
+        name: LedgerCount(sum(getattr(row, name) for row in rows), any(is_lower_bound(name, row.limits) for row in rows))
+        for rows, names in ((producers, ("acknowledged", *PRODUCER_KINDS)), (groups, GROUP_KINDS))
+        for name in names
+        if rows
+    }
