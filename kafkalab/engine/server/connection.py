@@ -500,7 +500,9 @@ class ServerConnection(asyncio.Protocol):
         self._go_on_soon()
 
     def _write(self, transport: asyncio.Transport, chunks: Sequence[Any]) -> None:
-        files = self._files
+        files, receipt = self._files, self.receipt
+        _, older, last = receipt.write_ends
+        receipt.write_ends = older, last, self.info.stats.bytes_out
         if files is not None and files.is_busy:
             files.send(chunks)
         elif len(chunks) == 1:

@@ -27,15 +27,15 @@ from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
 ACCOUNTED_APIS: Final = frozenset({ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.OFFSET_COMMIT, ApiKey.OFFSET_FETCH, ApiKey.DELETE_GROUPS})
 FOLD_ANSWERS: Final = 128
-FOLD_BYTES: Final = 1 << 20
+FOLD_BYTES: Final = 1 << 18
 """Answers hold their batches, so they are folded after this many requests or bytes."""
-LAST_ANSWERS_MIN: Final = 5
 LAST_ANSWERS_MAX: Final = 64
 LAST_ANSWERS_MS: Final = 5_000.0
-"""The delivered answers that a client may not have read when its connection breaks. Java has five requests in flight."""
+"""The delivered answers that a client may not have read when its connection breaks. They hold their batches, and so keep the
+memory allocator from using those buffers again: beyond :data:`FOLD_BYTES` only the newest stay."""
 UNSENT_MS: Final = 500.0
 """A producer whose answer has not left for this long may give up and retry before the connection is seen to end."""
-FIRST_BATCHES: Final = 6
+FIRST_BATCHES: Final = 16
 """Reported of each partition on a new connection: a retry can overtake the request that it repeats."""
 WATCHED_BATCHES: Final = 512
 WATCHED_UNIT_BITS: Final = 14
@@ -55,6 +55,9 @@ class AccountedConnection(Sender, Protocol):
     accepted_ms: float
     last_active_ms: float
     receipt: Receipt
+    account: LedgerAccount | None
+
+    def waiting_bytes(self) -> bytes: ...
 
     @property
     def request(self) -> RequestContext | None: ...
@@ -92,6 +95,7 @@ class LedgerAccount:
         self._lanes: dict[tuple[str, int], _Lane] = {}
         self._fetches: list[_Fetched] = []
         self._has_asked = False
+        self._has_failed = False
         self._is_closed = False
         self._is_broken = True
         """Unless the client has closed it in order."""
@@ -123,10 +127,15 @@ class LedgerAccount:
             return
         self._is_closed = True
         self._is_broken = self._connection.receipt.is_reset or not is_by_client
+        if not (self._is_broken or self._has_failed or self._connection.request or self._connection.receipt.has_unsent):
+            self._fold()
+            self._draft.part(self._connection.client_id, () if self._answers else self._lanes)
         if self._has_asked and is_by_client:
             self._draft.left.append((self._id, self._draft.clock.now_ms()))
         if self._has_asked or self._connection.request is not None:
             self._on_changed(self)
+        elif not self.is_changed:
+            self._maybe_detach()
 
     # --- asked by the node -----------------------------------------------------------------------
 
@@ -148,7 +157,13 @@ class LedgerAccount:
             self._report_lane(lane)
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
+        self._maybe_detach()
         return bool(self._answers or self._last_answers or self._fetches)
+
+    def _maybe_detach(self) -> None:
+        """Without the cycle, connection and account are freed at once."""
+        if self._is_closed and self._connection.request is None and not self._connection.waiting_bytes():
+            self._connection.account = None
 
     def _end(self, now_ms: float) -> None:
         self._answers.clear()
@@ -166,7 +181,11 @@ class LedgerAccount:
     def _fold(self) -> None:
         """Turn the delivered answers into runs."""
         answers, lanes, stats = self._answers, self._lanes, self._stats
-        delivered = self._connection.receipt.delivered_bytes(self._connection) if answers else 0
+        receipt = self._connection.receipt
+        certain = delivered = receipt.delivered_bytes(self._connection) if answers else 0
+        if receipt.is_reset and answers and answers[0][1] > self._doubted_number:
+            # A client with many requests in flight reads answers without sending anything.
+            delivered = max(certain, receipt.accepted_bytes)
         count = len(answers) if answers and answers[-1][0] <= delivered else sum(answer[0] <= delivered for answer in answers)
         folded, self._answers = answers[:count], answers[count:]
         wall_offset_ms, doubted = self._draft.wall_offset_ms(), self._doubted_number
@@ -193,13 +212,21 @@ class LedgerAccount:
                     lane.runs += (start, lane.end, int(at_ms + wall_offset_ms))
                 lane.last_ms = at_ms
                 if lane.watch > 0 or number <= doubted:
-                    lane.watch -= 1 + (len(records) >> WATCHED_UNIT_BITS if lane.watch > FIRST_BATCHES else 0)
+                    lane.watch -= 1 + (len(records) >> WATCHED_UNIT_BITS)
                     self._report(batch, number, Fate.ACKNOWLEDGED, answered_ms)
-        is_large = stats.bytes_in >= self._fold_at_bytes and count < LAST_ANSWERS_MAX
+        for sent, number, answered_ms, results in folded if delivered > certain else ():
+            if sent > certain:
+                self._report_all(results, number, Fate.UNCONFIRMED, answered_ms)
         self._last_answers += folded
-        while is_large and len(self._last_answers) > max(count, LAST_ANSWERS_MIN):
-            self._last_answers.popleft()
-        self._fold_at_count, self._fold_at_bytes = len(self._answers) + FOLD_ANSWERS, stats.bytes_in + FOLD_BYTES
+        self._fold_at_count = len(self._answers) + FOLD_ANSWERS
+        if stats.bytes_in >= self._fold_at_bytes:
+            self._fold_at_bytes = stats.bytes_in + FOLD_BYTES
+            self._drop_old_answers()
+
+    def _drop_old_answers(self) -> None:
+        size = sum(len(result.batch[4]) for answer in self._last_answers for result in answer[3] if result.batch is not None)
+        while size > FOLD_BYTES and len(self._last_answers) > 1:
+            size -= sum(len(result.batch[4]) for result in self._last_answers.popleft()[3] if result.batch is not None)
 
     def _new_lane(self, batch: StoredBatch) -> _Lane:
         """The repeat of an idempotent batch gets one too if its offsets are out of order."""
@@ -243,6 +270,7 @@ class LedgerAccount:
                     self._attempt(now_ms, number, place, ctx.request.acks, fate, error, -1, -1, now_ms, part.records)
                 else:
                     continue
+                self._has_failed = True
                 self._drop_lane(key)
                 self._draft.meet(self._connection.client_id, key)
         return list(stored.values())

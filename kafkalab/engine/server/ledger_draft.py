@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Final
 
 from kafkalab.engine.record.batch import HEADER_BYTES, read_header
@@ -62,6 +62,11 @@ class ReportDraft:
             self._met.clear()
         self._met[client_id, key] = None
         return is_known
+
+    def part(self, client_id: str, keys: Iterable[tuple[str, int]]) -> None:
+        """A client has left with all its answers for these partitions, so its next connection will bring no retries."""
+        for key in keys:
+            self._met.pop((client_id, key), None)
 
     def add_attempt(self, attempt: Attempt) -> None:
         """Report a batch."""

@@ -40,7 +40,7 @@ class Sender(Protocol):
 class Receipt:
     """Its methods take the connection, so that the two form no cycle."""
 
-    __slots__ = ("_aside_bytes", "_final_bytes", "has_unsent", "is_reset", "read_bytes")
+    __slots__ = ("_aside_bytes", "_final_bytes", "accepted_bytes", "has_unsent", "is_reset", "read_bytes", "write_ends")
 
     def __init__(self) -> None:
         self.read_bytes = 0
@@ -48,6 +48,10 @@ class Receipt:
         self.has_unsent = False
         """As of the last look. While it holds, a further request says nothing about the answers."""
         self.is_reset = False
+        self.write_ends = (0, 0, 0)
+        """Where the last three writes to the socket end."""
+        self.accepted_bytes = 0
+        """After a reset: what the client's system had taken, read or not. It refuses one write, and the next one fails."""
         self._aside_bytes = (0, 0)
         """Where the last answer that was no Produce begins and ends."""
         self._final_bytes: int | None = None
@@ -91,6 +95,7 @@ class Receipt:
     def _finish(self, connection: Sender, reset: Exception | None) -> None:
         taken = connection.taken_bytes()
         if reset is not None:
+            self.accepted_bytes = min(taken, self.write_ends[0])
             begins, ends = self._aside_bytes
             # One unread answer explains such a reset, and the client's system had accepted all before it.
             is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out
