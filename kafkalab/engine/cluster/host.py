@@ -79,11 +79,12 @@ from kafkalab.engine.protocol.codec import make_ready
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
-from kafkalab.engine.telemetry.events import BrokersAbsent
+from kafkalab.engine.telemetry.events import BrokersAbsent, Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.why.history import EventHistory
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.secure.setup import SecuritySetup
@@ -138,8 +139,10 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         self._ring = self.hub.requests
         self._findings = FindingsWatch(self.hub)
         self._ledger = LedgerWatch(self.hub)
-        self._event_log = EventLog(Voice(self._name_of))
-        self.hub.on_event = self._event_log.write
+        self._voice = Voice(self._name_of)
+        self._event_log = EventLog(self._voice)
+        self._events = EventHistory()
+        self.hub.on_event = self._note_event
         self._has_own_process = has_own_process
         self._has_window = has_window
         self._rng = rng or SystemRandom()
@@ -206,6 +209,10 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         failures.update(self._supervisor.await_started([*controllers, *others]))
         if failures and not self._closing.is_set():
             raise ClusterStartError(failures)
+
+    def _note_event(self, event: Event) -> None:
+        self._events.add(event)
+        self._event_log.write(event)
 
     def _name_of(self, node_id: int) -> str:
         node = self._supervisor.nodes.get(node_id)

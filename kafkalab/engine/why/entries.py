@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from math import inf
 from typing import Final
 
@@ -165,8 +166,11 @@ class _Facts:
             fits = hit.applied.detail == entry.error if entry.error else hit.applied.effect in _WITHOUT_ANSWER
             return fits and (hit.api, hit.client_id, hit.node_id) == ("Produce", entry.client_id, attempt.node_id)
 
-        # A rule hits a request before the broker appends its records.
-        causes: list[ev.Event | None] = [*history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms, is_cause)[-1:]]
+        # A hit is stamped when the request arrives, but a response is dropped only after the append.
+        causes: list[ev.Event] = [
+            replace(hit, at_ms=max(hit.at_ms, span[0])) if hit.applied.effect == Effect.DROP_RESPONSE else hit
+            for hit in history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms, is_cause)[-1:]
+        ]
         if not causes and not entry.error:
             causes += absences(history, attempt.node_id, span[0], failed_ms + ONE_COMMIT_MS)
             causes += link_faults(history, attempt.node_id, [CLIENTS], *span)
@@ -220,7 +224,7 @@ class _Facts:
 
     def _last_fetch(self) -> None:
         say, entry = self._say, self._entry
-        text = say.tr("{client} had fetched up to offset {offset}")
+        text = say.tr("{client} had fetched the records before offset {offset}")
         self._other(text.format(client=entry.other.client_id or entry.group, offset=say.number(entry.other.offset)))
 
     def _reset(self) -> bool:

@@ -10,6 +10,7 @@ from typing import Final
 
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
 from kafkalab.engine.telemetry.wording import words_of
@@ -102,7 +103,7 @@ class Tracer:
                 self.trace(*absences(history, event.node_id, event.at_ms - 1, event.at_ms))
             case ev.QuorumLeaderElected():
                 self._quorum_leader_elected(event)
-            case ev.LogTruncated() | ev.FirstWriteAcknowledged():
+            case ev.LogTruncated() | RecordsLost() | ev.FirstWriteAcknowledged():
                 self.trace(self.election(event.topic, event.partition, event.at_ms))
             case ev.CoordinatorLoaded():
                 self.trace(self.election(OFFSETS_TOPIC, event.partition, event.at_ms))

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
-from kafkalab.engine.telemetry.ledger import LedgerEntry
+from kafkalab.engine.telemetry.ledger import LedgerEntry, RecordsLost
 from kafkalab.engine.telemetry.wording import words_of
 from kafkalab.engine.why.chain import Step, Thing
 from kafkalab.engine.why.entries import offsets_words, trace_entry
@@ -44,14 +44,16 @@ def answer(cluster: ClusterModel, question: Question) -> Answer:
     match question:
         case ev.GroupStateChanged():
             return answer(cluster, Moment(Link.group(question.group_id), question.at_ms))
+        case RecordsLost() if entries := _entries_of_loss(cluster, question):
+            title = _trace_entry(tracer, entries)
         case ev.Event():
             tracer.trace(question)
             title = words_of(question, tracer.say).headline
         case CountOf():
             title = _trace_entry(tracer, cluster.ledger.entries(question.scope, question.kind))
         case EntryOf():
-            entries = cluster.ledger.entries(Scope(question.topic), question.kind)
-            title = _trace_entry(tracer, [entry for entry in entries if EntryOf.entry(entry) == question])
+            of_kind = cluster.ledger.entries(Scope(question.topic), question.kind)
+            title = _trace_entry(tracer, [entry for entry in of_kind if EntryOf.entry(entry) == question])
         case ErrorOf():
             title, advice = question.error, _trace_error(cluster, tracer, question)
         case Link():
@@ -71,6 +73,10 @@ def link_of(cluster: ClusterModel, thing: Thing) -> Link | None:
         Link.node(thing.node_id),
     )
     return next(filter(cluster.exists, links), None)
+
+
+def _entries_of_loss(cluster: ClusterModel, loss: RecordsLost) -> list[LedgerEntry]:
+    return [entry for entry in cluster.ledger.lost(loss.topic, loss.partition) if entry.step.leader_epoch == loss.leader_epoch]
 
 
 def _trace_entry(tracer: Tracer, entries: Sequence[LedgerEntry]) -> str:

@@ -41,6 +41,7 @@ from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, Heal
 from kafkalab.ui.model.timeline.faults import FaultNarrator
 from kafkalab.ui.model.timeline.groups import GroupNarrator
 from kafkalab.ui.model.timeline.handshakes import HandshakeNarrator
+from kafkalab.ui.model.timeline.ledger import LedgerNarrator
 from kafkalab.ui.model.timeline.logs import LogNarrator
 from kafkalab.ui.model.timeline.nodes import NodeNarrator
 from kafkalab.ui.model.timeline.partitions import PartitionNarrator
@@ -136,6 +137,7 @@ class ClusterModel:
             **self._group_narrator.event_writers,
             **log_narrator.event_writers,
             **TransactionNarrator(self._timeline).event_writers,
+            **LedgerNarrator(self._timeline).event_writers,
             **HandshakeNarrator(self._timeline).event_writers,
             **fault_narrator.event_writers,
             FailureNoted: self._write_failure,

@@ -11,7 +11,7 @@ from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.ledger import Count
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.theme.formats import UNKNOWN, format_count
 
 
 class CountSign(NamedTuple):
@@ -43,13 +43,13 @@ _CAUSES: Final = {
     "unreplicated": translatable("Broker {old} accepted them with acks=1, and broker {new} was elected before it had copied them."),
     "incomplete_leader": translatable("Broker {old} acknowledged them, and broker {new} was elected although it did not have them."),
     "not_on_disk": translatable("Broker {old} acknowledged them, but they were not on its disk when it started again."),
-    "error": translatable("{client} was answered with {error}."),
-    "no_answer": translatable("No answer reached {client}."),
-    "acks_0": translatable("With acks=0, {client} asks for no answer."),
-    "new_consumer": translatable("{client} began at the committed offset."),
-    "seek": translatable("{client} changed its position."),
-    "commit": translatable("An offset beyond them was committed."),
-    "deleted": translatable("They were deleted before {group} had fetched them."),
+    "error": translatable("The producer {client} was answered with {error}."),
+    "no_answer": translatable("No answer reached the producer {client}."),
+    "acks_0": translatable("With acks=0, the producer {client} asks for no answer."),
+    "new_consumer": translatable("The consumer {client} began at the committed offset."),
+    "seek": translatable("The consumer {client} of group {group} changed its position."),
+    "commit": translatable("An offset beyond them was committed for group {group}."),
+    "deleted": translatable("They were deleted before group {group} had fetched them."),
 }
 
 
@@ -87,4 +87,4 @@ def cause_words(cluster: ClusterModel, entry: LedgerEntry) -> str:
         faults = link_faults(cluster.events, old.node_id, [new.node_id], old.at_ms, max(old.at_ms, entry.last_ms))
         if any(isinstance(fault, ev.LinkCut) for fault in faults):
             text = tr("Broker {old} accepted them with acks=1 while it was cut off from broker {new}, the next leader.")
-    return text.format(old=old.node_id, new=new.node_id, client=entry.client_id or tr("a client"), error=entry.error, group=entry.group)
+    return text.format(old=old.node_id, new=new.node_id, client=entry.client_id or UNKNOWN, error=entry.error, group=entry.group)

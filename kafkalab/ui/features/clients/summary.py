@@ -86,7 +86,7 @@ class SummaryPage(RosterPage):
             row.addWidget(context.adopt(table), stretch)
         self._empty = EmptyState(tr("Select a program to see what it writes and reads, and which versions of the protocol it uses."))
         if (counts := context.services.get("summary.above")) is not None:
-            self._column.addWidget(cast("Callable[[], QWidget]", counts)())
+            self._column.addLayout(hbox(cast("Callable[[], QWidget]", counts)(), margins=(DOCK_PADDING, 10, DOCK_PADDING, 2)))
         self._column.addWidget(self._tables, 1)
         self._column.addWidget(self._empty, 1)
 

@@ -10,9 +10,10 @@ from PySide6.QtWidgets import QMenu, QPushButton, QScrollArea, QSplitter, QWidge
 from kafkalab.ui.bridge.programs import PRESETS, Programs, ProgramStatus
 from kafkalab.ui.features.programs.gauges import Gauges
 from kafkalab.ui.features.programs.lanes import Lanes
-from kafkalab.ui.features.programs.words import batch_words, note_on, state_words
+from kafkalab.ui.features.programs.words import batch_words, lost_of, note_on, state_words
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
@@ -22,7 +23,7 @@ from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, set_role
 from kafkalab.ui.widgets.boxes import hbox, scroll_area, vbox
 
-WIDTHS: Final = (130, 104, 240, 84, 62, 72, 120)
+WIDTHS: Final = (130, 104, 220, 84, 62, 62, 72, 120)
 
 
 def _activity(program: ProgramStatus) -> str:
@@ -36,9 +37,9 @@ def _activity(program: ProgramStatus) -> str:
 
 
 class ProgramsView(StageView):
-    """Follows the programs' reports, not the model of the cluster."""
+    """Follows the programs' reports, and of the model of the cluster only the ledger."""
 
-    PARTS = ()
+    PARTS = (Part.LEDGER,)
 
     def __init__(self, context: WindowContext, programs: Programs) -> None:
         super().__init__()
@@ -70,7 +71,7 @@ class ProgramsView(StageView):
         programs.changed.connect(self._refresh_when_seen)
 
     def _make_table(self) -> TablePanel[ProgramStatus]:
-        registry = self._context.registry
+        registry, cluster = self._context.registry, self._context.cluster
         columns: list[Column[ProgramStatus]] = [
             Column(tr("Program"), lambda one: one.spec.name, name=True),
             Column(tr("State"), lambda one: state_words(one)[0], tone=lambda one: state_words(one)[1]),
@@ -82,6 +83,14 @@ class ProgramsView(StageView):
                 lambda one: one.report.failed,
                 mono=True,
                 tone=lambda one: Tone.WARN if one.report.failed else Tone.MUTED,
+            ),
+            Column(
+                tr("Lost", "records"),
+                lambda one: format_count(lost_of(one, cluster)) if one.spec.kind == "producer" and cluster.attachment is None else "",
+                lambda one: lost_of(one, cluster),
+                mono=True,
+                tone=lambda one: Tone.ERROR if lost_of(one, cluster) else Tone.MUTED,
+                tip=tr("Acknowledged, and not in the present leader's log."),
             ),
             Column(
                 tr("Buffer"),

@@ -10,6 +10,8 @@ from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.model.client_entries import newest_error
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.error_rules import error_words
+from kafkalab.ui.model.ledger import Scope
+from kafkalab.ui.model.ledger_words import cause_words, trouble_words
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import format_bytes, format_clock_second
 
@@ -46,6 +48,15 @@ def batch_words(history: Sequence[ProgramReport]) -> str:
     )
 
 
+def _scope_of(program: ProgramStatus) -> Scope:
+    return Scope(client_ids=frozenset({program.spec.name}))
+
+
+def lost_of(program: ProgramStatus, cluster: ClusterModel) -> int:
+    """How many of a producer's acknowledged records are lost. Only the brokers know: the producer was told of a success."""
+    return sum(cluster.ledger.troubles(_scope_of(program), "lost").values())
+
+
 def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
     """What has happened to a program; else the lesson of its example, if it is unchanged."""
     report = program.report
@@ -53,6 +64,9 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
         return _crash_words(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
+    if lost := lost_of(program, cluster):
+        causes = [cause_words(cluster, entry) for entry in cluster.ledger.entries(_scope_of(program), "lost")[:1]]
+        return " ".join((trouble_words("lost", lost), *causes)), Tone.ERROR
     # The broker knows the numbers, and also the errors that the library hides by retrying.
     given = newest_error(one.level for one in cluster.connections.values() if one.level.client_id == program.spec.name)
     if given is not None and cluster.now_ms - given.last_ms < ERROR_SHOWN_MS:

@@ -16,6 +16,7 @@ from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.timeline.rows import dots
 from kafkalab.ui.model.why import Question
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.log_focus import show_log
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_clock
 from kafkalab.ui.theme.painter import Painter
@@ -148,7 +149,10 @@ class WhyPanel(StageView):
         # Until the window is live again, the model knows less than the chain.
         self._answered_ms = max(self._answered_ms, context.cluster.now_ms)
         context.show_moment(step.at_ms)
-        if (link := link_of(context.cluster, step.thing)) is not None:
+        thing = step.thing
+        if thing.offsets and context.cluster.partition(thing.topic, thing.partition) is not None:
+            show_log(context, thing.topic, thing.partition, thing.offsets)
+        elif (link := link_of(context.cluster, thing)) is not None:
             context.show_link(link)
         # A new selection has taken the inspector.
         context.inspector.show_detail(self)

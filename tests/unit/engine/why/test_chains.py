@@ -179,8 +179,8 @@ def test_a_duplicate_after_an_answer_that_a_rule_dropped(story: Story) -> None:
     end = ["no answer reached shop", "shop sent 1 record again, and node 1 appended it"]
     assert story.why(entry) == ["node 1 appended the first copy", "(No recorded fault explains why this attempt failed.)", *end]
     story.hit(4.999)
-    assert story.why(entry) == ["rule 1 added", "Produce of shop: response dropped by rule 1", "node 1 appended the first copy", *end]
-    assert story.why(entry._replace(kind="in_doubt", step=first))[2:] == ["node 1 appended 1 record of shop", end[0]]
+    assert story.why(entry) == ["rule 1 added", "node 1 appended the first copy", "Produce of shop: response dropped by rule 1", *end]
+    assert story.why(entry._replace(kind="in_doubt", step=first))[1::2] == ["node 1 appended 1 record of shop", end[0]]
     reordered = entry._replace(kind="reordered", other=LedgerStep(5.5e3, 1, 0, 3, "shop"), failed_ms=5e3)
     assert story.why(reordered)[2:] == [end[0], "node 1 appended a batch that was sent later", end[1]]
 
@@ -194,7 +194,7 @@ def test_records_that_are_fetched_again_after_a_member_fell_silent(story: Story)
     story.state(15, "Stable", "PreparingRebalance")
     story.state(15.5, "CompletingRebalance", "Stable")
     assert story.why(entry) == [
-        "a had fetched up to offset 7",
+        "a had fetched the records before offset 7",
         "(Brokers cannot see why a fell silent: it may have crashed, hung or lost its network.)",
         "a is no longer a member of billing",
         "billing is rebalancing, generation 1",

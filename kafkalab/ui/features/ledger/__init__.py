@@ -1,0 +1,1 @@
+"""The ledger on the pages of topics, producers and groups."""

@@ -1,0 +1,79 @@
+"""The row of the ledger's counts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.engine.telemetry.ledger import GROUP_KINDS
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.ledger import Count, Scope
+from kafkalab.ui.model.ledger_words import COUNTS, count_tip, count_words
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.widgets.basic import ElidedLabel, set_role
+from kafkalab.ui.widgets.boxes import hbox, vbox
+
+TILE_WIDTH_MAX: Final = 200
+
+
+class CountTile(QPushButton):
+    """A number above its name. It has a colour only while it counts trouble."""
+
+    def __init__(self, kind: str) -> None:
+        super().__init__()
+        self.kind = kind
+        self.number, name = ElidedLabel(), ElidedLabel(tr(COUNTS[kind].name), "muted")
+        self.number.setProperty("figure", True)
+        for line in (self.number, name):
+            line.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        vbox(self.number, name, on=self, margins=(10, 5, 6, 5), spacing=0)
+        self.setProperty("role", "tile")
+        self.setMaximumWidth(TILE_WIDTH_MAX)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+
+    def show_count(self, count: Count) -> None:
+        """Show a value."""
+        sign, words = COUNTS[self.kind], count_words(count)
+        self.number.set_text(words)
+        set_role(self.number, (sign.tone if count.value else Tone.MUTED).value)
+        self.setAccessibleName(f"{tr(sign.name)}: {words}")
+        self.setToolTip(visible_lines(f"{tr(sign.name)}: {words}\n{count_tip(self.kind, count)}"))
+
+
+class CountsRow(StageView):
+    """The counts that apply to a page's thing."""
+
+    chosen = Signal(str)  # the kind
+
+    PARTS = (Part.LEDGER,)
+
+    def __init__(self, context: WindowContext, scope: Callable[[], Scope | None]) -> None:
+        super().__init__()
+        self._cluster, self._scope = context.cluster, scope
+        self.tiles = {kind: CountTile(kind) for kind in COUNTS}
+        row = hbox(*((tile, 100) for tile in self.tiles.values()), on=self, margins=0, spacing=8)
+        row.addStretch(1)
+        for kind, tile in self.tiles.items():
+            tile.clicked.connect(partial(self._choose, kind))
+        context.selection.changed.connect(self._refresh_when_seen)
+        context.stage.tab_changed.connect(self._refresh_when_seen)
+
+    def refresh(self) -> None:
+        super().refresh()
+        scope, ledger = self._scope(), self._cluster.ledger
+        for kind, tile in self.tiles.items():
+            is_own = scope is not None and bool(scope.group if kind in GROUP_KINDS else scope.topic)
+            tile.setVisible(scope is not None and (is_own or ledger.knows(scope, kind)))
+            if scope is not None:
+                tile.show_count(ledger.count(scope, kind))
+
+    def _choose(self, kind: str, *_: object) -> None:
+        self.chosen.emit(kind)

@@ -1,0 +1,109 @@
+"""Adds the ledger's counts, its tabs, its diagnoses, and the mark of a loss in the top bar."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, Final, cast
+
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.ledger import Scope
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.why import CountOf
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.ledger_focus import diagnose_records, dismiss, undismissed
+from kafkalab.ui.shell.page_head import Diagnosis
+from kafkalab.ui.shell.requests_focus import chosen_client
+from kafkalab.ui.shell.stage import CLIENT, GROUP, TOPIC
+
+if TYPE_CHECKING:
+    from kafkalab.ui.features.ledger.tab import LedgerTab
+
+TAB: Final = "ledger"
+HELP_PAGE: Final = "ledger.md#in-the-window"
+_ALL_LOST: Final = CountOf("lost", Scope())
+
+
+def install(context: WindowContext) -> None:
+    """An attached cluster has no ledger: only its brokers could keep one."""
+    if context.cluster.attachment is not None:
+        return
+    scopes: dict[str, Callable[[], Scope | None]] = {page: partial(_scope_of_page, context, page) for page in (TOPIC, CLIENT, GROUP)}
+
+    def tab(page: str) -> QWidget:
+        from kafkalab.ui.features.ledger.tab import LedgerTab
+
+        return LedgerTab(context, scopes[page])
+
+    def open_count(page: str, kind: str) -> None:
+        context.show_page(page, TAB)
+        cast("LedgerTab", context.content(page, TAB)).open_count(kind)
+
+    def counts(page: str) -> QWidget:
+        from kafkalab.ui.features.ledger.counts import CountsRow
+
+        row = CountsRow(context, scopes[page])
+        row.chosen.connect(partial(open_count, page))
+        return context.adopt(row)
+
+    def show(count: CountOf) -> None:
+        page = context.stage.current
+        if page not in scopes or count == _ALL_LOST:
+            topics = undismissed(context, count)
+            context.show_link(Link.topic(next(iter(topics))[0] if topics else context.topic))
+        open_count(context.stage.current, count.kind)
+
+    def add_diagnoses() -> None:
+        # Of equally grave diagnoses the first is shown, and what is wrong now goes before what has happened.
+        for kind in (LinkKind.TOPIC, LinkKind.CLIENT, LinkKind.GROUP):
+            context.add_diagnosis(kind, partial(_diagnose, context))
+
+    for page, service in ((TOPIC, "log.above"), (CLIENT, "summary.above"), (GROUP, "position.above")):
+        context.add_tab(page, TAB, tr("Ledger"), partial(tab, page), order=80, help_page=HELP_PAGE)
+        context.services[service] = partial(counts, page)
+    context.notice_handlers.update({"ledger.show": show, "ledger.dismiss": partial(dismiss, context)})
+    context.installed.connect(add_diagnoses)
+    mark = _LossMark(context)
+    mark.clicked.connect(lambda: show(_ALL_LOST))
+    context.top_bar.add_mark(mark)
+
+
+def _scope_of_page(context: WindowContext, page: str) -> Scope | None:
+    if page == CLIENT:
+        # A program that has left has no link, but its page stays.
+        entry = chosen_client(context)
+        return None if entry is None else Scope(client_ids=frozenset({entry.key.client_id}), group=entry.group_id)
+    link = context.stage.pages[page].subject
+    return None if link is None else _scope_of(context, link)
+
+
+def _scope_of(context: WindowContext, link: Link) -> Scope:
+    if link.kind is LinkKind.TOPIC:
+        return Scope(link.name)
+    if link.kind is LinkKind.GROUP:
+        return Scope(group=link.name)
+    client = context.cluster.clients[link.name]
+    return Scope(client_ids=frozenset(client.client_ids), group=client.group_id)
+
+
+def _diagnose(context: WindowContext, link: Link) -> Diagnosis | None:
+    return diagnose_records(context, _scope_of(context, link))
+
+
+class _LossMark(QPushButton):
+    """A cluster can be healthy again and still have lost records."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self.setProperty("tone", "error")
+        self.setToolTip(tr("Acknowledged records that are not in their leader's log. Click to see them."))
+        self.hide()
+        context.changed.connect(self._refresh)
+
+    def _refresh(self) -> None:
+        if lost := sum(undismissed(self._context, _ALL_LOST).values()):
+            self.setText("✕ " + trn("{n} record lost", "{n} records lost", lost))
+        self.setVisible(bool(lost))

@@ -1,0 +1,120 @@
+"""The tab Ledger: the counts, their ranges of offsets, and the way to the records and the causes of one range."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final
+
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.engine.capture.sent_records import appends_of
+from kafkalab.engine.telemetry.ledger import PRODUCER_KINDS, LedgerEntry
+from kafkalab.engine.why.entries import offsets_words
+from kafkalab.ui.features.ledger.counts import CountsRow
+from kafkalab.ui.features.ledger.lost_records import LostRecords
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.ledger import Scope
+from kafkalab.ui.model.ledger_words import COUNTS, cause_words
+from kafkalab.ui.model.timeline.voice import WindowVoice
+from kafkalab.ui.model.why import EntryOf
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.log_focus import show_log
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.requests_focus import Picked, show_requests
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
+from kafkalab.ui.theme.formats import format_clock_second, format_count
+from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
+from kafkalab.ui.widgets.boxes import set_background, vbox
+
+WIDTHS: Final = (84, 104, 110, 130, 70, 110, 200)
+
+
+class LedgerTab(StageView):
+    """A count that is chosen narrows the table to its entries."""
+
+    PARTS = (Part.LEDGER_ENTRIES,)
+
+    def __init__(self, context: WindowContext, scope: Callable[[], Scope | None]) -> None:
+        super().__init__()
+        self._context, self._scope = context, scope
+        self._kind, self._kind_scope = "", scope()
+        cluster, say = context.cluster, WindowVoice()
+        columns: list[Column[LedgerEntry]] = [
+            Column(tr("Time"), lambda one: format_clock_second(one.step.at_ms), lambda one: one.step.at_ms, mono=True),
+            Column(tr("Count", "of the ledger"), lambda one: tr(COUNTS[one.kind].name), tone=lambda one: COUNTS[one.kind].tone),
+            Column(tr("Partition"), lambda one: f"{one.topic}-{one.partition}", name=True),
+            Column(tr("Offsets"), lambda one: offsets_words(one, say), lambda one: one.start_offset, mono=True),
+            Column(tr("Records"), lambda one: format_count(one.records), lambda one: one.records, mono=True),
+            Column(tr("Client"), lambda one: one.group or one.client_id, name=True),
+            Column(tr("Cause"), lambda one: cause_words(cluster, one)),
+        ]
+        self._empty = EmptyState("")
+        self.panel = TablePanel(context, "ledger", tr("Ledger"), columns, EntryOf.entry, widths=WIDTHS, empty=self._empty)
+        self.panel.table.horizontalHeader().setStretchLastSection(True)
+        self.counts, self.lost = CountsRow(context, scope), LostRecords(context)
+        self.records, self.log, self.requests, self.why = self._buttons = [
+            self._add_button(text, act)
+            for text, act in (
+                (tr("Records"), lambda one: show_records(context, one.topic, one.partition, one.start_offset)),
+                (tr("Log", "of a topic"), lambda one: show_log(context, one.topic, one.partition, range(one.start_offset, one.end_offset))),
+                (tr("Requests"), self._show_requests),
+                (tr("Why?"), self._ask_why),
+            )
+        ]
+        counts = vbox(context.adopt(self.counts), margins=(DOCK_PADDING, 10, DOCK_PADDING, 2))
+        vbox(counts, (self.panel, 1), (self.lost, 2), on=self, margins=0, spacing=0)
+        set_background(self, "stage")
+        self.counts.chosen.connect(lambda kind: self.open_count("" if kind == self._kind else kind))
+        self.panel.current_changed.connect(self._show_entry)
+        self.panel.activated.connect(self._ask_why)
+        context.selection.changed.connect(self._refresh_when_seen)
+
+    def open_count(self, kind: str) -> None:
+        """List the entries of one count, or of all, and explain the newest."""
+        self._kind, self._kind_scope = "" if kind == "acknowledged" else kind, self._scope()
+        self.panel.filter.clear()
+        self.refresh()
+        if self.panel.source.rows:
+            self.panel.select_key(EntryOf.entry(newest := self.panel.source.rows[0]))
+            self._ask_why(newest)
+
+    def refresh(self) -> None:
+        super().refresh()
+        if (scope := self._scope()) != self._kind_scope:
+            self._kind, self._kind_scope = "", scope
+        for kind, tile in self.counts.tiles.items():
+            tile.setCheckable(kind == self._kind)
+            tile.setChecked(kind == self._kind)
+        nothing = tr("No record is counted as {count}.").format(count=tr(COUNTS[self._kind].name)) if self._kind else ""
+        self._empty.set_sentence(
+            nothing or tr("No record was lost, duplicated, reordered or skipped. Those that are appear here with their causes.")
+        )
+        self.panel.set_rows([] if scope is None else self._context.cluster.ledger.entries(scope, self._kind))
+        self._show_entry(self.panel.current)
+
+    def _add_button(self, text: str, act: Callable[[LedgerEntry], object]) -> QPushButton:
+        button = QPushButton(text)
+        button.clicked.connect(lambda: None if (entry := self.panel.current) is None else act(entry))
+        self.panel.head.addWidget(button)
+        return button
+
+    def _show_entry(self, entry: LedgerEntry | None) -> None:
+        for button in self._buttons:
+            button.setEnabled(entry is not None)
+        if entry is not None:
+            # The log has other records at the offsets of lost ones, and none before its start.
+            self.records.setEnabled(entry.kind != "lost" and entry.cause != "deleted")
+            self.requests.setEnabled(entry.kind in PRODUCER_KINDS)
+        self.lost.show_entry(entry if entry is not None and entry.kind == "lost" else None)
+
+    def _ask_why(self, entry: LedgerEntry) -> None:
+        self._context.ask_why(EntryOf.entry(entry))
+
+    def _show_requests(self, entry: LedgerEntry) -> None:
+        title = tr("The requests that wrote {partition} @ {offsets}").format(
+            partition=f"{entry.topic}-{entry.partition}", offsets=offsets_words(entry, WindowVoice())
+        )
+        show_requests(self._context, picked=Picked(title, lambda rows: [row for row, _ in appends_of(rows, entry)]))
