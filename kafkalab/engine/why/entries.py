@@ -45,11 +45,11 @@ class _Facts:
         self._node = tracer.say.node(entry.step.node_id)
         self._last_ms = max(entry.last_ms, entry.step.at_ms)
 
-    def _own(self, headline: str, *details: str) -> None:
+    def _own(self, headline: str, *details: str, step: LedgerStep | None = None) -> None:
         """Add the step that has the entry's offsets."""
         entry = self._entry
         place = f"{entry.topic}-{entry.partition} @ {offsets_words(entry, self._say)}"
-        self._add(entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset))
+        self._add(step or entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset))
 
     def _other(self, headline: str, *details: str) -> None:
         entry = self._entry
@@ -67,8 +67,11 @@ class _Facts:
         tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
         old, new = entry.step, entry.other
         if new.node_id != old.node_id:
-            tracer.trace(*link_faults(history, old.node_id, [new.node_id], old.at_ms, self._last_ms))
-            tracer.trace(*absences(history, new.node_id, old.at_ms, self._last_ms))
+            span = old.at_ms, self._last_ms
+            faults = [*link_faults(history, old.node_id, [new.node_id], *span), *absences(history, new.node_id, *span)]
+            tracer.trace(*faults)
+            # The first records may be a moment older than the fault that kept them from being copied.
+            old = old._replace(at_ms=max(old.at_ms, min((one.at_ms for one in faults), default=old.at_ms)))
         headline = say.trn(
             "{node} acknowledged {n} record of {client} with acks={acks}",
             "{node} acknowledged {n} records of {client} with acks={acks}",
@@ -77,7 +80,7 @@ class _Facts:
             client=self._client,
             acks="all" if entry.acks < 0 else entry.acks,
         )
-        self._own(headline, say.tr("epoch {epoch}").format(epoch=old.leader_epoch))
+        self._own(headline, say.tr("epoch {epoch}").format(epoch=old.leader_epoch), step=old)
         if entry.cause == "not_on_disk":
             self._restart()
         elections = [
@@ -166,10 +169,11 @@ class _Facts:
             fits = hit.applied.detail == entry.error if entry.error else hit.applied.effect in _WITHOUT_ANSWER
             return fits and (hit.api, hit.client_id, hit.node_id) == ("Produce", entry.client_id, attempt.node_id)
 
-        # A hit is stamped when the request arrives, but a response is dropped only after the append.
+        # The ledger and the rule stamp one request apart. The hit comes before the failure, and spoils an answer after the append.
+        hits = history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms + ONE_COMMIT_MS, is_cause)
         causes: list[ev.Event] = [
-            replace(hit, at_ms=max(hit.at_ms, span[0])) if hit.applied.effect == Effect.DROP_RESPONSE else hit
-            for hit in history.find(RuleHit, span[0] - ONE_COMMIT_MS, failed_ms, is_cause)[-1:]
+            replace(hit, at_ms=span[0] if hit.applied.effect in (Effect.DROP_RESPONSE, Effect.ERROR) else min(hit.at_ms, failed_ms))
+            for hit in sorted(hits, key=lambda hit: abs(hit.at_ms - span[0]))[:1]
         ]
         if not causes and not entry.error:
             causes += absences(history, attempt.node_id, span[0], failed_ms + ONE_COMMIT_MS)

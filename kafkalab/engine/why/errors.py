@@ -8,7 +8,7 @@ from typing import Final
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.requests import RULE_NUMBER, GivenError
-from kafkalab.engine.why.tracer import Tracer
+from kafkalab.engine.why.tracer import ONE_COMMIT_MS, Tracer
 
 _OF_LEADERS: Final = frozenset(
     {"NOT_LEADER_OR_FOLLOWER", "LEADER_NOT_AVAILABLE", "FENCED_LEADER_EPOCH", "UNKNOWN_LEADER_EPOCH", "OFFSET_NOT_AVAILABLE"}
@@ -42,7 +42,11 @@ def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
         for broker_id in awaited:
             tracer.silence(broker_id, [node_id], at_ms, at_ms)
     elif error in _OF_LEADERS or (error in _OF_COORDINATORS and topic):
-        if not tracer.trace(tracer.election(topic, partition, at_ms)):
+        epochs = [epoch for name in ("leader_epoch", "sent_leader_epoch") if isinstance(epoch := numbers.get(name), int)]
+        # A broker may act on an election before the controller has stamped its event.
+        late = tracer.election(topic, partition, at_ms + ONE_COMMIT_MS)
+        is_known = late is not None and error in _OF_LEADERS and late.new_leader_epoch <= max(epochs, default=-1)
+        if not tracer.trace(late if is_known else tracer.election(topic, partition, at_ms)):
             tracer.missing(at_ms, tracer.say.tr("No change of the partition's leader was recorded before this."))
     elif error.startswith("NOT_ENOUGH_REPLICAS"):
         for broker_id in sorted({*ids("replicas")} - {*ids("isr")}):

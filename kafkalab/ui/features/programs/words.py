@@ -64,13 +64,13 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
         return _crash_words(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
-    if lost := lost_of(program, cluster):
-        causes = [cause_words(cluster, entry) for entry in cluster.ledger.entries(_scope_of(program), "lost")[:1]]
-        return " ".join((trouble_words("lost", lost), *causes)), Tone.ERROR
     # The broker knows the numbers, and also the errors that the library hides by retrying.
     given = newest_error(one.level for one in cluster.connections.values() if one.level.client_id == program.spec.name)
     if given is not None and cluster.now_ms - given.last_ms < ERROR_SHOWN_MS:
         return f"{format_clock_second(given.last_ms)} {error_words(given)}", Tone.WARN
+    if lost := lost_of(program, cluster):
+        causes = [cause_words(cluster, entry) for entry in cluster.ledger.entries(_scope_of(program), "lost")[:1]]
+        return " ".join((trouble_words("lost", lost), *causes)), Tone.ERROR
     if report.error and (not program.is_alive or cluster.now_ms - report.error_at_ms < ERROR_SHOWN_MS):
         return f"{format_clock_second(report.error_at_ms)} {report.error}", Tone.WARN
     return next((tr(preset.lesson) for preset in PRESETS.values() if program.spec in preset.programs), ""), Tone.MUTED

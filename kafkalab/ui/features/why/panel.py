@@ -26,6 +26,8 @@ from kafkalab.ui.widgets.painting import colour, pen
 
 DOT: Final = QPointF(8, 13)
 DOT_RADIUS: Final = 3.5
+REPORTED_WITHIN_MS: Final = 600.0
+"""A fact that is no event shows on a page only after the next report of levels and ledger."""
 
 
 def _line(text: str, role: str = "") -> QLabel:
@@ -148,7 +150,7 @@ class WhyPanel(StageView):
         context, step = self._context, row.step
         # Until the window is live again, the model knows less than the chain.
         self._answered_ms = max(self._answered_ms, context.cluster.now_ms)
-        context.show_moment(step.at_ms)
+        context.show_moment(step.at_ms if step.event else min(step.at_ms + REPORTED_WITHIN_MS, self._answered_ms))
         thing = step.thing
         if thing.offsets and context.cluster.partition(thing.topic, thing.partition) is not None:
             show_log(context, thing.topic, thing.partition, thing.offsets)

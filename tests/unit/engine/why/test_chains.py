@@ -98,6 +98,7 @@ def test_a_loss_from_the_cut_to_the_truncation(story: Story) -> None:
         "node 2 began to lead without the records from offset 8 on",
     ]
     assert story.why(LOSS) == [*before, "(No truncation of these records by node 1 has been recorded so far.)"]
+    assert story.why(LOSS._replace(step=LOSS.step._replace(at_ms=9.9e3)))[:2] == before[:2]
     story.add(ev.LinkHealed, 30, source=1, target=2, cause="you")
     story.add(ev.LogTruncated, 31, 1, topic="orders", partition=0, from_offset=13, to_offset=8, cause="")
     assert story.why(LOSS) == [*before, "link between node 1 and node 2 healed", "orders-0 on node 1: log truncated to offset 8"]
@@ -178,10 +179,11 @@ def test_a_duplicate_after_an_answer_that_a_rule_dropped(story: Story) -> None:
     story.hit(4.999, "another")
     end = ["no answer reached shop", "shop sent 1 record again, and node 1 appended it"]
     assert story.why(entry) == ["node 1 appended the first copy", "(No recorded fault explains why this attempt failed.)", *end]
-    story.hit(4.999)
+    story.hit(6.001)
     assert story.why(entry) == ["rule 1 added", "node 1 appended the first copy", "Produce of shop: response dropped by rule 1", *end]
     assert story.why(entry._replace(kind="in_doubt", step=first))[1::2] == ["node 1 appended 1 record of shop", end[0]]
     reordered = entry._replace(kind="reordered", other=LedgerStep(5.5e3, 1, 0, 3, "shop"), failed_ms=5e3)
+    story.hit(5.001)
     assert story.why(reordered)[2:] == [end[0], "node 1 appended a batch that was sent later", end[1]]
 
 
@@ -225,6 +227,7 @@ def test_errors_lead_to_the_change_that_their_numbers_name(story: Story) -> None
     story.add(ev.TopicDeleted, 25, CONTROLLER, topic="old-2")
     failover = [SILENT, "node 1 fenced", ELECTED]
     assert story.why(error("NOT_LEADER_OR_FOLLOWER")) == failover
+    assert story.why(error("NOT_LEADER_OR_FOLLOWER", leader_epoch=1)._replace(last_ms=19_999.0)) == failover
     assert story.why(error("NOT_ENOUGH_REPLICAS", replicas=(1, 2), isr=(2,))) == failover
     assert story.why(error("NOT_LEADER_OR_FOLLOWER", rule=7)) == ["rule 7 added"]
     assert story.why(error("UNKNOWN_TOPIC_OR_PARTITION", "old-2")) == ["topic old-2 deleted"]
