@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.ledger.ledger import Ledger
 from kafkalab.engine.ledger.statement import TopicLedger
 from kafkalab.engine.record.batch import iter_records
-from kafkalab.engine.simulation.history import History, Outcome
+from kafkalab.engine.simulation.history import Anomaly, History, Outcome
 from kafkalab.engine.simulation.machine import WALL_START_MS
 from kafkalab.engine.simulation.world import SimWorld
 from kafkalab.engine.telemetry.ledger_reports import NodeReport
@@ -38,6 +38,12 @@ def keep_ledger(world: SimWorld) -> Ledger:
 
     sink.on_tally = take
     return ledger
+
+
+def check_ledger(world: SimWorld, history: History, ledger: Ledger, topics: Iterable[str]) -> list[Anomaly]:
+    """Judge some topics when all producers are done."""
+    wrong = [line for topic in topics for line in differences(ledger.statement(topic), truth_of(world, history, topic))]
+    return [Anomaly("wrong ledger", wrong[0], len(wrong))] if wrong else []
 
 
 def truth_of(world: SimWorld, history: History, topic: str) -> Truth:

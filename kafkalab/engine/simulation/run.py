@@ -26,6 +26,7 @@ from kafkalab.engine.simulation.extras import (
 )
 from kafkalab.engine.simulation.history import Anomaly, History, Outcome, check_history
 from kafkalab.engine.simulation.invariants import Invariants
+from kafkalab.engine.simulation.ledger_judge import LAST_REPORTS_MS, check_ledger, keep_ledger
 from kafkalab.engine.simulation.nemesis import KINDS, Episode, plan
 from kafkalab.engine.simulation.recorder import record_world
 from kafkalab.engine.simulation.telemetry import TimedEvent
@@ -173,6 +174,7 @@ def run_seed(
         dynamic=dynamic,
         spare_controllers=int(dynamic and rng.random() < 0.7),
     )
+    ledger = keep_ledger(world)
     recorder = None if record is None else record_world(world, record, source="simulate", title=f"seed {seed}")
     invariants = Invariants(world)
     history = History()
@@ -188,11 +190,14 @@ def run_seed(
         _run(world, history, outcomes, settings, rng, for_ms, tell, invariants, topics)
         invariants.check_images()
         invariants.check_logs()
+        world.run(LAST_REPORTS_MS)
     except SimulationFailed as failure:
         outcomes.failure = failure
     history.unclean = invariants.registrations.unclean_partitions
     history.compacted = {tp for topic in topics if topic.name == COMPACTED for tp in topic.partitions}
     outcomes.anomalies = check_history(history)
+    if outcomes.is_right:
+        outcomes.anomalies = check_ledger(world, history, ledger, (TOPIC, UNCLEAN))
     outcomes.virtual_ms = world.now_ms
     outcomes.steps = world.scheduler.steps
     outcomes.failovers = invariants.registrations.leader_changes
