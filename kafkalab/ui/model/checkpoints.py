@@ -7,9 +7,12 @@ from __future__ import annotations
 
 import io
 import pickle
+from array import array
 from bisect import bisect_left
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import fields
+from functools import cache
 from operator import attrgetter
 from typing import Any, Final, NamedTuple
 
@@ -17,9 +20,12 @@ import cramjam
 
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import GroupPartition, Partition, Replica
+from kafkalab.ui.model.failover import Band
 from kafkalab.ui.model.timeline.rows import LATE_MAX_MS, TimelineRows
 
 REFERENCE_BYTES: Final = 8
+_new_tuple: Final = tuple.__new__
 
 
 class _Rows(NamedTuple):
@@ -34,6 +40,19 @@ def _shared(number: int) -> object:
     raise NotImplementedError
 
 
+@cache
+def _fast_reducer(kind: Any) -> Callable[[Any], object] | None:
+    """For the classes of which a large cluster has thousands. Pickle's own way takes them apart by name, at twice the time."""
+    if kind in (Replica, Partition, GroupPartition, Band):
+        values = attrgetter(*(one.name for one in fields(kind)))
+        return lambda one: (kind, values(one))
+    if kind is array:
+        return lambda one: (array, (one.typecode, one.tobytes()))
+    if issubclass(kind, tuple) and hasattr(kind, "_fields") and kind is not _Rows:
+        return lambda one: (_new_tuple, (kind, tuple(one)))
+    return None
+
+
 class _Pickler(pickle.Pickler):
     def __init__(self, file: io.BytesIO) -> None:
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
@@ -42,6 +61,8 @@ class _Pickler(pickle.Pickler):
 
     def reducer_override(self, obj: Any) -> Any:
         kind = type(obj)
+        if (reduce := _fast_reducer(kind)) is not None:
+            return reduce(obj)
         if kind is TimelineRows:
             # No late event moves or joins the older rows.
             rows = obj.rows

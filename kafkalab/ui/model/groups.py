@@ -220,12 +220,12 @@ class Groups:
     def _watch(self, tp: TopicPartition, topics: Mapping[str, Topic], now_ms: float) -> _Watermarks | None:
         topic = topics.get(tp.topic)
         partition: Partition | None = topic.partitions.get(tp.partition) if topic is not None else None
-        if partition is None or partition.high_watermark < 0:
-            return self._watermarks.get(tp)
         watermarks = self._watermarks.get(tp)
+        if partition is None or (high_watermark := partition.high_watermark) < 0:
+            return watermarks
         if watermarks is None:
             watermarks = self._watermarks[tp] = _Watermarks()
-        watermarks.add(now_ms, partition.high_watermark)
+        watermarks.add(now_ms, high_watermark)
         return watermarks
 
 

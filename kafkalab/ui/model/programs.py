@@ -141,7 +141,7 @@ def _read_for(readers: Sequence[Connection], members: Sequence[Member], now_ms: 
     settled_ms = SETTLED_AFTER_MS + max((member.stable_since_ms for member in members), default=0.0)
     while True:
         # A group has one reader for each partition: groups whose reader is known cannot be those of other connections.
-        vacant = {tp: group_ids - _groups_read_for(readers, tp, now_ms) for tp, group_ids in assigned.items()}
+        vacant = _vacant(assigned, readers, now_ms)
         rivals = Counter(tp for one in unknown for tp in one.level.reads)
         found = False
         for one in unknown:
@@ -175,9 +175,14 @@ def _possible_groups(
     return tuple(sorted(wanted))
 
 
-def _groups_read_for(readers: Iterable[Connection], tp: tuple[str, int], now_ms: float) -> set[str]:
-    """The groups for which a connection is known to read a partition now."""
-    return {one.reads_for for one in readers if one.reads_for and tp in one.level.reads and now_ms - one.fetched_at_ms < READS_STILL_MS}
+def _vacant(assigned: dict[tuple[str, int], set[str]], readers: Iterable[Connection], now_ms: float) -> dict[tuple[str, int], set[str]]:
+    """For each assigned partition, the groups for which no connection is known to read it now."""
+    vacant = dict(assigned)
+    for one in readers:
+        if one.reads_for and now_ms - one.fetched_at_ms < READS_STILL_MS:
+            for tp in vacant.keys() & one.level.reads:
+                vacant[tp] = vacant[tp] - {one.reads_for}
+    return vacant
 
 
 # --- how many programs ------------------------------------------------------------------------------------

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from itertools import repeat
+from string import digits
 from typing import Any, Final
 
 from kafkalab.engine.telemetry import events as ev
@@ -146,9 +148,10 @@ class TimelineRows:
 
 def partition_names(names: list[str]) -> str:
     """``orders-0, orders-1``; for many of one topic only how many there are."""
-    topics = {name.rpartition("-")[0] for name in names}
+    # Without a loop in Python: a row is rewritten for each of a failover's thousand partitions.
+    topics = set(map(str.rstrip, names, repeat(digits)))
     if len(names) > NAMES_SHOWN_MAX and len(topics) == 1:
-        return trn("{n} partition of {topic}", "{n} partitions of {topic}", len(names), topic=topics.pop())
+        return trn("{n} partition of {topic}", "{n} partitions of {topic}", len(names), topic=topics.pop().removesuffix("-"))
     return join_names(names, NAMES_SHOWN_MAX)
 
 
