@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QAbstractButton, QAbstractItemView, QHeaderView, Q
 
 from kafkalab.ui.bridge.command_gateway import CommandGateway, Host
 from kafkalab.ui.itemmodels.roles import RemarkRole
+from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link, LinkKind
@@ -71,7 +72,9 @@ def _texts(root: QWidget) -> list[str]:
         if isinstance(one, QLabel | QAbstractButton):
             texts.append(getattr(one, "whole_text", one.text)())
         elif isinstance(one, QAbstractItemView):
-            texts.append("" if isinstance(one, QHeaderView) else "\n".join(_cells(one.model(), QModelIndex())))
+            rows = [] if isinstance(one, QHeaderView) else list(_cells(one.model(), QModelIndex()))
+            # Rows that are equal in the sorted column keep whatever order they had before.
+            texts.append("\n".join(sorted(rows) if isinstance(one.model(), SortedTable) else rows))
         elif isinstance(one, PlotWidget):
             texts += [str([list(axis) for axis in curve.getOriginalDataset() if axis is not None]) for curve in one.listDataItems()]
         elif isfunction(type(one).paintEvent) and not one.findChildren(QWidget):
@@ -116,9 +119,9 @@ class RewindJudge:
         window.show_link(link or Link.place(page))
         window.stage.show_page(page, tab)
         window.refresh()
-        # A layout asks that of its parent to follow, and a scroll bar that comes or goes begins another round.
-        for _ in range(LAYOUT_ROUNDS):
-            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
+        # New widgets are shown by a posted call, and each layout asks that of its parent to follow.
+        for kind in (QEvent.Type.MetaCall, QEvent.Type.LayoutRequest) * LAYOUT_ROUNDS:
+            QCoreApplication.sendPostedEvents(None, kind.value)
         window.stage.banner.dismiss()
         parts = (window.stage, window.sidebar, window.top_bar, window.inspector)
         return [*(text for part in parts for text in _texts(part)), window.strip.newest.whole_text()]
