@@ -101,6 +101,8 @@ class FailoverView(TimeView):
 
     def apply_change(self, change: ChangeSet) -> None:
         """Redraw if leadership or topics changed."""
+        if change.is_jump:
+            self.follow()
         if change.touches(Part.FAILOVER, Part.TOPICS):
             self._arranged_for = None
             self.setAccessibleDescription(self._words())

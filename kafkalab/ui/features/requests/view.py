@@ -199,6 +199,8 @@ class RequestsView(QWidget):
             empty = tr("Capturing is off. Give it memory with Capture size… in the menu ⋯ of Requests.")
         elif picking is not None or (total and self._listing.where.strip()):
             empty = tr("No captured request matches.")
+        elif self._context.is_past:
+            empty = tr("The capture has no request from before this moment.")
         elif self._of_client:
             empty = tr("No request of this program is in the capture.")
         else:

@@ -207,8 +207,11 @@ class HeldView(StageView):
         super().refresh()
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
-        for gone in self._editors.keys() - {row.held.id for row in rows}:
+        # A visit to the past must not cost the edits of a request that is still held.
+        for gone in self._editors.keys() - {held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()}:
             self._drop(self._editors.pop(gone))
+        for editor in self._editors.values():
+            editor.setEnabled(not self._context.is_past)
         self.table.source.set_rows(rows)
         if rows and not self.table.currentIndex().isValid():
             self.table.setCurrentIndex(self.table.shown.index(0, 0))
@@ -252,6 +255,7 @@ class HeldView(StageView):
         if held.id not in self._editors:
             editor = self._editors[held.id] = HeldEditor(held)
             editor.ordered.connect(self._context.order)
+            editor.setEnabled(not self._context.is_past)
             self._column.addWidget(editor, 1)
         self.editor = self._editors[held.id]
         self.editor.show()
