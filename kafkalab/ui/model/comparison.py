@@ -84,7 +84,8 @@ def _of_topic(topic: Topic) -> Facts:
 
 
 def _of_group(group: Group) -> Facts:
-    yield Fact(group.group_id, tr("state"), group.link), f"{group.standing}, {group.epoch_words}"
+    yield Fact(group.group_id, tr("state"), group.link), group.standing
+    yield Fact(group.group_id, tr("assignment"), group.link), group.epoch_words
     clients = {member.member_id: member.client_id for member in group.members}
     for tp, place in sorted(group.partitions.items()):
         thing = f"{group.group_id} · {tp}"

@@ -31,6 +31,8 @@ REPLAY_S: Final = 0.04
 CHECKPOINT_GAP_MIN_MS: Final = 4_000.0
 """A checkpoint of a large cluster makes its frame late, so fewer than one frame in a hundred may have one."""
 CHECKPOINT_GAP_MAX_MS: Final = 20_000.0
+BURST_S: Final = 0.08
+"""After events that took this much processor time, such as a large failover, a checkpoint does not wait for the gap."""
 TICK_MS: Final = 0.01
 """Separates the moments of events that arrived late in one frame."""
 LATE_MS: Final = 5_000.0
@@ -69,7 +71,7 @@ class History:
         self._is_file = False
         self._noted: list[Event] = []
         self._late: dict[float, float] = {}
-        self._replay_s = 0.0
+        self._replay_s = self._burst_s = 0.0
 
     @property
     def is_empty(self) -> bool:
@@ -108,11 +110,14 @@ class History:
             self.recording.add(events, levels, dropped, now_ms)
         change = self.live.apply(events, levels, dropped, now_ms)
         self.end_ms = now_ms if self._is_file else self.recording.end_ms
-        self._replay_s += thread_time() - began_s
+        took_s = thread_time() - began_s
+        self._replay_s += took_s
         if events:
+            self._burst_s += took_s
             self._note_late(events, before_ms)
         gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
-        if gap_ms >= (CHECKPOINT_GAP_MIN_MS if self._replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
+        is_after_burst = not events and self._burst_s >= BURST_S
+        if is_after_burst or gap_ms >= (CHECKPOINT_GAP_MIN_MS if self._replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
             self.take_checkpoint()
         elif self.start_ms < self.recording.start_ms:
             self._trim()
@@ -133,7 +138,7 @@ class History:
         from kafkalab.ui.model.checkpoints import Checkpoint
 
         self.checkpoints.append(Checkpoint(self.live, self.end_ms))
-        self._replay_s = 0.0
+        self._replay_s = self._burst_s = 0.0
         self._trim()
 
     def _trim(self) -> None:

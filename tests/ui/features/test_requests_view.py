@@ -328,3 +328,20 @@ def test_other_pages_lead_to_their_requests_which_are_exported(live: LiveWindow,
     assert "must end with" in live.window.stage.banner.text() and not (tmp_path / "some.txt").exists()
     show_requests(live.context, picked=Picked("Refused", lambda rows: [row for row in rows if row.error]))
     live.wait(lambda: column(view, ASKED) == ["missing-0, 1 record"])
+
+
+def test_in_the_past_later_requests_are_absent_and_later_answers_awaited(live: LiveWindow, view: RequestsView, wire: Wire) -> None:
+    player = live.context.player
+    wire.send(fetch_at_end(live.lab, wire))
+    live.wait(lambda: any(row.api == "Fetch" and row.at_ms < player.at_ms for row in view.model.rows))
+    waiting_ms = player.at_ms
+    with Wire(live.lab.bootstrap_servers, "later") as later:
+        later.ask(produce("payments", b"y"))
+    live.wait(lambda: count_of(view, "Fetch") and count_of(view, "Produce") == 2)
+    player.show(waiting_ms)
+    live.wait(lambda: "later" not in column(view, CLIENT))
+    assert (count_of(view, "Produce"), count_of(view, "Fetch"), column(view, API)[-1][:5]) == (1, 0, "Fetch")
+    view.bar.field.setText("is:waiting")
+    live.wait(lambda: [row.api for row in view.model.rows] == ["Fetch"])
+    player.go_live()
+    live.wait(lambda: not view.model.rows)

@@ -49,7 +49,7 @@ class CompareDialog(FormDialog):
             chooser.currentIndexChanged.connect(self._compare)
             self.form.addRow(chooser.accessibleName(), chooser)
         self.empty = EmptyState("")
-        widths = (200, 170, 190, 190, 90)
+        widths = (170, 160, 220, 220, 90)
         self.panel = TablePanel(context, "comparison", tr("Differences"), COLUMNS, lambda one: one.fact, widths=widths, empty=self.empty)
         self.panel.activated.connect(self._show_thing)
         self.body.addWidget(self.panel, 1)

@@ -208,7 +208,9 @@ class HeldView(StageView):
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
         # A visit to the past must not cost the edits of a request that is still held.
-        for gone in self._editors.keys() - {held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()}:
+        for gone in self._editors.keys() - {
+            held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()
+        }:
             self._drop(self._editors.pop(gone))
         for editor in self._editors.values():
             editor.setEnabled(not self._context.is_past)
