@@ -21,6 +21,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, rea
 from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
+from kafkalab.cli.open_file import open_file
 from kafkalab.cli.record_files import add_record_files
 from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file, with_recording
 from kafkalab.engine.cluster.processes.log_format import log_to_stderr
@@ -127,6 +128,7 @@ def serve(
     raise typer.Exit(run(options, takes_orders=orders, traces=trace, requests_file=save_requests, overwrite=overwrite))
 
 
+commands.command(name="open")(open_file)
 commands.command(name="exec", context_settings={"allow_interspersed_args": False})(execute)
 commands.command(context_settings={"allow_interspersed_args": False})(audit)
 

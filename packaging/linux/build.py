@@ -76,7 +76,11 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
     # Confluent's packages own the names without an ending in /usr/bin.
     for script in (bundle.LINUX.folder / "bin").glob("*.sh"):
         (root / "usr" / "bin" / script.name).symlink_to(f"../lib/kafkalab/bin/{script.name}")
-    shutil.copy(HERE / "kafkalab.desktop", share / "applications")
+    for entry in ("kafkalab.desktop", "kafkalab-recording.desktop"):
+        shutil.copy(HERE / entry, share / "applications")
+    # The triggers of shared-mime-info and desktop-file-utils register the type of a recording.
+    (share / "mime" / "packages").mkdir(parents=True)
+    shutil.copy(HERE / "kafkalab-mime.xml", share / "mime" / "packages" / "kafkalab.xml")
     _write_metainfo(share / "metainfo" / "kafkalab.metainfo.xml")
     shutil.copy(bundle.ROOT / "LICENSE", share / "doc" / "kafkalab" / "copyright")
     for size in ICON_SIZES:

@@ -10,7 +10,9 @@ import sys
 from pathlib import Path
 
 OPENS_WINDOW = (
-    len(sys.argv) < 2 or sys.argv[1] == "app" or (sys.argv[1].startswith("-") and sys.argv[1] not in ("-h", "--help", "--version"))
+    len(sys.argv) < 2
+    or sys.argv[1] in ("app", "open")
+    or (sys.argv[1].startswith("-") and sys.argv[1] not in ("-h", "--help", "--version"))
 )
 
 

@@ -20,6 +20,9 @@ Target amd64-unicode
 !include x64.nsh
 
 !define KEY "Software\Microsoft\Windows\CurrentVersion\Uninstall\KafkaLab"
+!define SUFFIX_KEY "Software\Classes\.kafkalab"
+!define FILE_TYPE "KafkaLab.Recording"
+!define TYPE_KEY "Software\Classes\${FILE_TYPE}"
 !define LIST "kafkalab-files.txt"
 !define STAGE "kafkalab-setup.tmp"
 !define PACKAGES "python\Lib\site-packages"
@@ -311,6 +314,11 @@ Section "KafkaLab"
   SetDetailsPrint both
 
   CreateShortCut "$SMPROGRAMS\KafkaLab.lnk" "$INSTDIR\KafkaLab.exe"
+  WriteRegStr HKCU "${SUFFIX_KEY}" "" "${FILE_TYPE}"
+  WriteRegStr HKCU "${TYPE_KEY}" "" "KafkaLab recording"
+  WriteRegStr HKCU "${TYPE_KEY}\DefaultIcon" "" "$INSTDIR\KafkaLab.exe,0"
+  WriteRegStr HKCU "${TYPE_KEY}\shell\open\command" "" '"$INSTDIR\KafkaLab.exe" open "%1"'
+  System::Call 'shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)' ; SHCNE_ASSOCCHANGED
   WriteRegStr HKCU "${KEY}" "DisplayName" "KafkaLab"
   WriteRegStr HKCU "${KEY}" "DisplayVersion" "${VERSION}"
   WriteRegStr HKCU "${KEY}" "DisplayIcon" "$INSTDIR\KafkaLab.exe"
@@ -339,10 +347,16 @@ Section "un.KafkaLab"
   !insertmacro ForEachLine "$INSTDIR\${LIST}" un.RemoveFile
   Delete "$INSTDIR\${LIST}"
   RMDir "$INSTDIR"
-  ; After a later setup into another folder, these two are that one's.
+  ; After a later setup into another folder, these are that one's.
   ReadRegStr $0 HKCU "${KEY}" "InstallLocation"
   ${If} $0 == $INSTDIR
     DeleteRegKey HKCU "${KEY}"
+    DeleteRegKey HKCU "${TYPE_KEY}"
+    ; The user may have given the suffix to another program since.
+    ReadRegStr $0 HKCU "${SUFFIX_KEY}" ""
+    ${IfThen} $0 == "${FILE_TYPE}" ${|} DeleteRegValue HKCU "${SUFFIX_KEY}" "" ${|}
+    DeleteRegKey /ifempty HKCU "${SUFFIX_KEY}"
+    System::Call 'shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)'
     Delete "$SMPROGRAMS\KafkaLab.lnk"
   ${EndIf}
 SectionEnd

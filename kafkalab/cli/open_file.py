@@ -1,0 +1,75 @@
+"""``kafkalab open``: the window over a recording."""
+
+from __future__ import annotations
+
+import os
+import re
+from datetime import datetime, time, timedelta
+from pathlib import Path
+from typing import Annotated, Final
+
+import typer
+
+from kafkalab.cli.imports import modules_that_stay
+from kafkalab.engine.common.missing_parts import require_window
+
+EXIT_FAILED: Final = 1
+ROUNDING_MS: Final = 1.0
+"""Times are written with milliseconds, so one may be that much outside the recording."""
+
+
+def read_moment(text: str, start_ms: float, end_ms: float) -> float:
+    """The moment that ``+SECONDS`` after the start or a local time of day names.
+
+    :raises typer.BadParameter: when it is neither, or not in the recording.
+    """
+    start, end = (datetime.fromtimestamp(at_ms / 1000).astimezone() for at_ms in (start_ms, end_ms))
+    try:
+        if re.fullmatch(r"\+\d+(\.\d+)?", text):
+            moments = [start_ms + float(text) * 1000]
+        else:
+            clock = time.fromisoformat(text if ":" in text else "")
+            moments = [datetime.combine(day, clock).timestamp() * 1000 for day in (start.date(), start.date() + timedelta(days=1))]
+    except ValueError:
+        raise typer.BadParameter(f"{text!r} is neither seconds such as +12.5 nor a time such as 14:03:20.250", param_hint="--at") from None
+    for at_ms in moments:
+        if start_ms - ROUNDING_MS <= at_ms <= end_ms + ROUNDING_MS:
+            return min(max(at_ms, start_ms), end_ms)
+    span = f"from {start:%H:%M:%S} to {end:%H:%M:%S}, which is +{(end_ms - start_ms) / 1000:.3f}"
+    raise typer.BadParameter(f"{text} is not in the recording. It runs {span}.", param_hint="--at")
+
+
+def open_file(
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="A recording, as the window, --record or a failed test has written it.")],
+    at: Annotated[
+        str | None, typer.Option(metavar="MOMENT", help="+SECONDS after the start, or HH:MM:SS.mmm. By default the failure, or the end.")
+    ] = None,
+) -> None:
+    """The window over a recording, without a cluster."""
+    from kafkalab.cli.display import no_display, no_qt
+    from kafkalab.cli.log_file import default_log_file, log_to_file_if_unheard
+    from kafkalab.engine.recording.file import RecordingError, open_recording
+
+    require_window()
+    is_unheard = log_to_file_if_unheard(default_log_file()) is not None
+    recording, refusal = None, ""
+    try:
+        recording = open_recording(file)
+    except RecordingError as error:
+        refusal = str(error)
+    at_ms = None if recording is None or at is None else read_moment(at, recording.start_ms, recording.end_ms)
+    # After a double click there is no terminal, so a refusal needs a window too.
+    why = (refusal if not is_unheard else "") or no_display(os.environ)
+    if not why:
+        try:
+            with modules_that_stay():
+                from kafkalab.app.program import run_recording, show_refusal
+        except ImportError as error:
+            if (why := no_qt(error)) is None:
+                raise
+        else:
+            if recording is not None:
+                raise typer.Exit(run_recording(file, recording, at_ms))
+            show_refusal(refusal)
+    typer.echo(f"kafkalab open: {refusal or why}", err=True)
+    raise typer.Exit(EXIT_FAILED)
