@@ -58,6 +58,8 @@ def open_file(
     except RecordingError as error:
         refusal = str(error)
     at_ms = None if recording is None or at is None else read_moment(at, recording.start_ms, recording.end_ms)
+    if recording is not None and at_ms is not None and abs(at_ms - (recording.about.failure_ms or 0)) <= ROUNDING_MS:
+        at_ms = recording.about.failure_ms
     # After a double click there is no terminal, so a refusal needs a window too.
     why = (refusal if not is_unheard else "") or no_display(os.environ)
     if not why:

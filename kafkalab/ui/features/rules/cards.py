@@ -57,6 +57,8 @@ class RuleCard(QFrame):
     def show_state(self, state: RuleState) -> None:
         """Show the present counts."""
         self._state = state
+        for button in (self.edit, self.switch, self.remove):
+            button.setEnabled(not self._context.is_past)
         self._sign.setText("●" if state.is_live else "✓" if state.is_spent else "○")
         set_role(self._sign, "warn" if state.is_live else "muted")
         set_role(self.sentence, "" if state.is_live else "muted")
