@@ -60,7 +60,7 @@ class _Pickler(pickle.Pickler):
         self.references = 0
 
     def reducer_override(self, obj: Any) -> Any:
-        kind = type(obj)
+        kind: Any = type(obj)
         if (reduce := _fast_reducer(kind)) is not None:
             return reduce(obj)
         if kind is TimelineRows:
