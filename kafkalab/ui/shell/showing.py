@@ -100,7 +100,8 @@ class Showing(QObject):
     def _selected(self, link: Link | None) -> None:
         context, page = self._context, self._context.stage.page
         context.inspector.show_detail(None)
-        is_foreign = link is not None and link.kind is not page.kind and link.kind not in page.parts
+        # The page of a group's member has the group as its thing.
+        is_foreign = link is not None and link.kind is not page.kind and link.kind not in page.parts and link != page.subject
         if link is not None and (link.kind is LinkKind.PLACE or (page.place and is_foreign)):
             context.show_page(*context.home_of(link))
         self._arrange()
