@@ -52,6 +52,7 @@ def test_what_follows_two_requests_decides_when_their_responses_leave(rest: byte
         Mock(
             get_extra_info=lambda _name: None,
             is_closing=lambda: False,
+            get_write_buffer_size=lambda: 0,
             write=lambda data: seen.append(correlation_ids(data)),
             close=lambda: seen.append("closed"),
         )
