@@ -248,6 +248,8 @@ class Ledger:
         self._changed[partition] = None
         if retries.is_incomplete:
             partition.writes.limits.add((client_id, "bounds"))
+        if retries.has_broken:
+            partition.writes.limits.add((client_id, "broken_connection"))
 
     def _follow_groups(self) -> None:
         readings, self._readings = self._readings, []

@@ -127,6 +127,8 @@ class Retries:
         """As of the last :meth:`match`. Further attempts can change them."""
         self.is_incomplete = False
         """A batch could not be compared, or was given up while its retry could still come."""
+        self.has_broken = False
+        """A connection of a producer without idempotence has broken with requests or answers under way."""
 
     def __bool__(self) -> bool:
         return bool(self._sent)
@@ -138,6 +140,7 @@ class Retries:
             sent.prints, sent.attempt = known.prints, attempt._replace(batch=b"")
         self._sent[attempt.connection, attempt.number] = sent
         self.last_ms = max(self.last_ms, attempt.order_ms)
+        self.has_broken |= not sent.is_idempotent and attempt.fate in (Fate.NO_ANSWER, Fate.UNCONFIRMED)
 
     def match(self, allowance: Allowance) -> None:
         """Work out the cases."""

@@ -29,7 +29,9 @@ def judge(case: Case, lineage: Lineage) -> CaseVerdict:
             positions.setdefault(_position(copy), copy)
     present = sorted((copy for position, copy in positions.items() if lineage.has(*position)), key=lambda copy: copy.offset)
     reported = [copy for copy in case.copies if copy.attempt.fate in (Fate.ACKNOWLEDGED, Fate.UNCONFIRMED)]
-    heard = {_position(copy) for copy in reported if copy.attempt.fate is Fate.ACKNOWLEDGED or copy is case.copies[-1]}
+    heard = {_position(copy) for copy in reported if copy.attempt.fate is Fate.ACKNOWLEDGED}
+    if reported and not _was_repeated(reported[-1].attempt, case):
+        heard.add(_position(reported[-1]))
     counted = sorted({_position(copy) for copy in reported})
     lost = max(heard) if heard and not present else None
     failure = next((copy.attempt for copy in case.copies if copy.attempt.fate is not Fate.ACKNOWLEDGED), case.copies[0].attempt)
@@ -49,6 +51,14 @@ def judge(case: Case, lineage: Lineage) -> CaseVerdict:
         unheard=[position for position in counted if position not in heard],
         excused=[position for position in counted if position != lost and not lineage.has(*position)],
     )
+
+
+def _was_repeated(success: Attempt, case: Case) -> bool:
+    """Whether the producer has connected anew to send the records again.
+
+    A later failure on an older connection is the first attempt, which its retry has overtaken.
+    """
+    return any(copy.attempt.connection[2] > success.order_ms for copy in case.copies)
 
 
 def joined(entries: Iterable[LedgerEntry]) -> list[LedgerEntry]:

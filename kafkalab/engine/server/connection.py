@@ -28,7 +28,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.faulty_links import party_of, party_of_first_bytes
 from kafkalab.engine.server.file_sender import FileSender, can_send_files
 from kafkalab.engine.server.ledger_account import ACCOUNTED_APIS, LedgerAccount
-from kafkalab.engine.server.receipt import Receipt
+from kafkalab.engine.server.receipt import SILENCE_MS, Receipt
 from kafkalab.engine.server.tap import Tap
 from kafkalab.engine.telemetry.ring import ClosingCause
 
@@ -485,6 +485,8 @@ class ServerConnection(asyncio.Protocol):
             size = len(chunks[0]) if len(chunks) == 1 else codec.frame_size(chunks)
             if ctx.api_key is not ApiKey.PRODUCE and stats.peer_node_id < 0:
                 self.receipt.answering(self, size)
+            elif self.receipt.read_bytes < stats.bytes_out and self._listener.clock.now_ms() > self.last_active_ms + SILENCE_MS:
+                self.receipt.answering_late(self)
             stats.bytes_out += size
             if self._gathered is None:
                 self._write(transport, chunks)

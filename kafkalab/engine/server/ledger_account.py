@@ -33,6 +33,8 @@ LAST_ANSWERS_MAX: Final = 64
 LAST_ANSWERS_MS: Final = 5_000.0
 """The delivered answers that a client may not have read when its connection breaks. They hold their batches, and so keep the
 memory allocator from using those buffers again: beyond :data:`FOLD_BYTES` only the newest stay."""
+GAPS_MAX: Final = 5
+"""The batches that an idempotent producer has in flight for one partition."""
 UNSENT_MS: Final = 500.0
 """A producer whose answer has not left for this long may give up and retry before the connection is seen to end."""
 FIRST_BATCHES: Final = 16
@@ -93,6 +95,8 @@ class LedgerAccount:
         self._doubted_number = -1
         """Requests up to this one were reported as unanswered."""
         self._lanes: dict[tuple[str, int], _Lane] = {}
+        self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
+        """Idempotent batches that were appended and got a retriable error, each with the number of its request."""
         self._fetches: list[_Fetched] = []
         self._has_asked = False
         self._has_failed = False
@@ -233,9 +237,20 @@ class LedgerAccount:
         partition, leader_epoch, acks = batch[:3]
         key = partition.topic_partition
         self._drop_lane(key)
+        if key in self._gaps:
+            self._acknowledge_gaps(key, batch)
         is_known = self._draft.meet(self._connection.client_id, key)
         lane = self._lanes[key] = _Lane(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
         return lane
+
+    def _acknowledge_gaps(self, key: tuple[str, int], later: StoredBatch) -> None:
+        """The success of a later sequence number proves the earlier ones, and librdkafka does not send them again."""
+        for batch, number in self._gaps.pop(key):
+            if batch[:2] == later[:2] and _producer_of(batch) == _producer_of(later) and batch[3].last_offset < later[3].first_offset:
+                lane = _Lane(batch, 0)
+                lane.runs += (batch[3].first_offset, batch[3].last_offset + 1, int(lane.last_ms + self._draft.wall_offset_ms()))
+                self._report_lane(lane)
+                self._report(batch, number, Fate.UNCONFIRMED, later[5])
 
     def _drop_lane(self, key: tuple[str, int]) -> None:
         if (lane := self._lanes.pop(key, None)) is not None:
@@ -266,6 +281,8 @@ class LedgerAccount:
                 fate = Fate.NO_ANSWER if error is None else Fate.ERROR
                 if (result := stored.pop(key, None)) is not None and result.batch is not None:
                     self._report(result.batch, number, fate, now_ms, error)
+                    if error is not None and error.retriable and _producer_of(result.batch)[0] >= 0:
+                        self._gaps.setdefault(key, deque(maxlen=GAPS_MAX)).append((result.batch, number))
                 elif (error is None or error.retriable) and _can_be_reordered(part.records) and (place := self._draft.place(*key)):
                     self._attempt(now_ms, number, place, ctx.request.acks, fate, error, -1, -1, now_ms, part.records)
                 else:
@@ -390,6 +407,11 @@ class LedgerAccount:
         for topic in body.get("topics") or ():
             name = self._name(topic.get("name"), topic.get("topic_id"))
             yield from (((name, part["partition_index"]), part) for part in topic["partitions"] if not part.get("error_code"))
+
+
+def _producer_of(batch: StoredBatch) -> tuple[int, int]:
+    header = read_header(batch[4])
+    return header.producer_id, header.producer_epoch
 
 
 def _can_be_reordered(records: bytes | None) -> bool:

@@ -8,9 +8,12 @@ from __future__ import annotations
 import asyncio
 import os
 import socket
-from typing import Protocol
+from typing import Final, Protocol
 
 from kafkalab.engine.broker.context import ConnectionInfo
+
+SILENCE_MS: Final = 5.0
+"""Asking the socket before each of a busy producer's answers would cost too much."""
 
 
 def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
@@ -72,6 +75,13 @@ class Receipt:
             self._look_for_reset(connection)
             self.read_bytes = connection.taken_bytes()
         self._aside_bytes = (sent, sent + size)
+
+    def answering_late(self, connection: Sender) -> None:
+        """The answer to a Produce is about to be written after a silence. If its client has given up, it has got the earlier ones."""
+        if self._final_bytes is None:
+            self._look_for_reset(connection)
+        if self._final_bytes is None:
+            self.write_ends = (connection.taken_bytes(),) * 3
 
     def closed(self, connection: Sender, transport: asyncio.Transport | None, error: Exception | None) -> None:
         """Nothing more reaches the client."""

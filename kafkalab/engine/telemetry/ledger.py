@@ -28,10 +28,13 @@ LedgerCause = Literal[
 LedgerLimit = Literal[
     "acks_0",  # the producer asked for no answers, so no loss is one of acknowledged records
     "unreported",  # the process of a leader ended before it had reported everything
+    "broken_connection",  # of a producer without idempotence: requests may not have arrived, and answers may not have been read
     "bounds",  # more has happened than the ledger keeps in detail
     "shared_client_id",  # consumers of several groups have one client id, and a Fetch does not name its group
 ]
 """Why counts are lower bounds."""
+_LIMITED_COUNTS: Final = {"acks_0": ("lost",), "broken_connection": ("reordered", "in_doubt")}
+"""The other limits hold for all counts."""
 
 
 class LedgerStep(NamedTuple):
@@ -110,7 +113,7 @@ def is_lower_bound(count: str, limits: tuple[LedgerLimit, ...]) -> bool:
     """Whether a count, given by its field's name, has to say "at least"."""
     if count == "acknowledged":
         return "unreported" in limits
-    return any(count == "lost" or limit != "acks_0" for limit in limits)
+    return any(limit not in _LIMITED_COUNTS or count in _LIMITED_COUNTS[limit] for limit in limits)
 
 
 class LedgerKey(NamedTuple):

@@ -36,6 +36,7 @@ COUNTS: Final = {
 _LIMITS: Final = {
     "acks_0": translatable("With acks=0 nothing is acknowledged, so those records never count as lost."),
     "unreported": translatable("A leader's process ended before it had reported everything."),
+    "broken_connection": translatable("A connection broke: requests may not have arrived, and answers may not have been read."),
     "bounds": translatable("More has happened than the ledger keeps in detail."),
     "shared_client_id": translatable("Consumers of several groups have one client id, and a fetch does not name its group."),
 }

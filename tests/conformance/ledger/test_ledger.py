@@ -16,6 +16,7 @@ from kafkalab import HostError, Lab, TopicLedger
 from kafkalab.cli.orders import obey
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
+from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.testing.defaults import TEST_SETTINGS
 from tests.support.clients.wire import Wire, produce
 from tests.support.waiting import wait_for
@@ -83,6 +84,17 @@ def test_a_refused_batch_that_comes_again_behind_a_later_one_is_reordered(lab: L
     assert lab.ledger(topic).reordered.offsets == [(0, 1)]
 
 
+@pytest.mark.parametrize(("error", "expected"), [("REQUEST_TIMED_OUT", (2, 0, 0, 0, 0)), ("UNKNOWN_SERVER_ERROR", (1, 0, 0, 0, 1))])
+def test_the_success_of_a_later_sequence_number_stands_for_a_retry(lab: Lab, topic: str, error: str, expected: tuple[int, ...]) -> None:
+    lab.add_rule("Produce", topic=topic, error=error, after_work=True, times=1)
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        for sequence in range(2):
+            batch = build_batch([Record(0, 1_700_000_000_000, None, b"order")], producer_id=7, producer_epoch=0, base_sequence=sequence)
+            api_key, version, body = produce(topic, b"")
+            wire.ask((api_key, version, {**body, "topic_data": [{"name": topic, "partition_data": [{"index": 0, "records": batch}]}]}))
+        assert summary(lab.ledger(topic)) == expected
+
+
 def test_records_without_an_answer_are_in_doubt_and_an_order_says_so(lab: Lab, topic: str) -> None:
     with Wire(lab.bootstrap_servers, "shop") as wire:
         wire.send(produce(topic, b"a", acks=0))
@@ -94,7 +106,7 @@ def test_records_without_an_answer_are_in_doubt_and_an_order_says_so(lab: Lab, t
     assert lab.ledger(topic).in_doubt.offsets == [(0, 0), (0, 2)]
     answers: list[str] = []
     obey(lab, [f"ledger {topic}", "ledger", "ledger nothing"], answers.append)
-    counts = "1 acknowledged, at least 0 lost, 0 duplicated, 0 reordered, 2 in doubt"
+    counts = "1 acknowledged, at least 0 lost, 0 duplicated, at least 0 reordered, at least 2 in doubt"
     assert answers == [
         f"OK ledger {topic}: {counts}; producer shop: {counts}",
         "ERROR ledger: Usage: ledger TOPIC",

@@ -182,6 +182,24 @@ def test_a_retry_may_overtake_the_request_that_it_repeats(brokers: Brokers) -> N
     assert brokers.summary() == (2, 0, 2, 0, 0)
 
 
+@pytest.mark.parametrize(("connected_ms", "expected"), [(0, (2, 0, 2, 0, 0)), (11, (0, 0, 2, 0, 2))])
+def test_an_unconfirmed_success_stands_unless_the_producer_has_connected_anew(
+    brokers: Brokers, connected_ms: float, expected: tuple[int, ...]
+) -> None:
+    brokers.send("ab", 0, Fate.UNCONFIRMED, connection=2, at_ms=10)
+    brokers.report(attempts=[brokers.attempt("ab", 2, Fate.NO_ANSWER, at_ms=12)._replace(connection=(1, 1, connected_ms))])
+    assert brokers.summary() == expected
+
+
+@pytest.mark.parametrize("fate", list(Fate))
+@pytest.mark.parametrize("producer", [{}, {"producer_id": 4, "producer_epoch": 0, "base_sequence": 0}], ids=["plain", "idempotent"])
+def test_a_broken_connection_hides_order_and_doubt_only(brokers: Brokers, fate: Fate, producer: dict[str, int]) -> None:
+    brokers.send("ab", 0, fate, **producer)
+    names = ("acknowledged", "lost", "duplicated", "reordered", "in_doubt")
+    vague = [name for name in names if getattr(brokers.counts, name).is_lower_bound]
+    assert vague == (["reordered", "in_doubt"] if fate in (Fate.NO_ANSWER, Fate.UNCONFIRMED) and not producer else [])
+
+
 def test_equal_records_are_no_duplicates_without_a_failure_and_one_failure_explains_one(brokers: Brokers) -> None:
     brokers.send("xx", 0)
     brokers.send("xx", 2, Fate.UNCONFIRMED, connection=2)
