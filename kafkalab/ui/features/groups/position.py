@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import cast
+from typing import Final, cast
 
 from PySide6.QtCore import QAbstractItemModel
-from PySide6.QtWidgets import QVBoxLayout
+from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
 from kafkalab.ui.features.groups.offsets_tab import OffsetsTab
@@ -17,17 +17,25 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.log_panel import LogPanel, above_picture
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.log_picture.drawing import heights
+
+LANES_IN_SIGHT_MAX: Final = 4
+"""More would leave too few rows for the preview of a reset."""
 
 
 class PositionTab(OffsetsTab):
-    """The picture gets most of the height, and scrolls its lanes if that is too little."""
+    """The picture gets the height that the table can spare, and scrolls its lanes if that is too little."""
 
     def __init__(self, context: WindowContext, chosen: ChosenGroup) -> None:
         super().__init__(context, chosen)
         self.panel = LogPanel(context, lambda: Scene() if (group := chosen()) is None else group_scene(context.cluster, group))
         self.picture = self.exported_picture = self.panel.picture
-        top = vbox(*above_picture(context, "position.above"), self.panel, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4), spacing=8)
-        cast("QVBoxLayout", self.layout()).insertLayout(0, top, 4)
+        _, lane_height, others = heights(Scene())
+        self.picture.setMaximumHeight(others + LANES_IN_SIGHT_MAX * lane_height)
+        top = QWidget()
+        top.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
+        vbox(*above_picture(context, "position.above"), self.panel, on=top, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4), spacing=8)
+        cast("QVBoxLayout", self.layout()).insertWidget(0, top, 100)
 
     def refresh(self) -> None:
         """Show the chosen group."""

@@ -76,7 +76,7 @@ def heights(scene: Scene) -> tuple[int, int, int]:
     """Above the first lane's records, from one lane to the next, and what all that is no lane takes."""
     if scene.is_one_partition:
         return AXIS_HEIGHT, CELL_HEIGHT + NOTES_HEIGHT, AXIS_HEIGHT + MARK_ROWS * LINE_HEIGHT + LEGEND_HEIGHT
-    return LINE_HEIGHT + 8, LINE_HEIGHT + CELL_HEIGHT + NOTES_HEIGHT + 2, LEGEND_HEIGHT
+    return LINE_HEIGHT + 8, LINE_HEIGHT + CELL_HEIGHT + NOTES_HEIGHT, LEGEND_HEIGHT - 2
 
 
 class Drawing:
@@ -195,7 +195,8 @@ class Drawing:
 
     def _draw_gone(self, one: Placed) -> None:
         """Records that the log no longer has are a strip below it."""
-        for span in sorted((span for span in one.lane.spans if span.is_gone), key=lambda span: RANK[span.kind]):
+        gone = sorted((span for span in one.lane.spans if span.is_gone), key=lambda span: RANK[span.kind])
+        for span in {(span.first, span.end): span for span in gone}.values():
             if span.first < one.axis.end and one.axis.first < span.end:
                 box = one.box(span.first, span.end)
                 draw_box(self._painter, QRectF(box.left(), box.bottom() + 3, box.width(), 6), self._look(one.lane, span.kind), BAR_RADIUS)
