@@ -20,6 +20,7 @@ README = (ROOT / "README.md").read_text(encoding="utf-8")
 PAGES = {path.name: path.read_text(encoding="utf-8") for path in sorted(MANUAL.glob("*.md"))}
 COMMANDS: dict[str, Any] = vars(typer.main.get_command(commands))["commands"]
 PAGE_OF = {
+    "recordings.md": ("open", "serve", "exec", "simulate"),
     "serve.md": ("serve", "app"),
     "window.md": ("serve", "app"),
     "connecting.md": ("serve",),
