@@ -10,11 +10,12 @@ from __future__ import annotations
 import uuid
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, Final, Protocol
+from typing import Any, Final, Protocol, cast
 
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
+from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import HEADER_BYTES, MAGIC, read_header
 from kafkalab.engine.replica.delayed_produce import ProduceResult, StoredBatch
@@ -345,7 +346,7 @@ class LedgerAccount:
                 if partition is None or item.key[0] in INTERNAL_TOPICS:
                     continue
                 try:
-                    end_offset = partition.log.end_of_read(item.fetch_offset, len(records))
+                    end_offset = partition.log.end_of_read(item.fetch_offset, cast("bytes | FileRegion", records))
                 except (ApiError, OSError):
                     continue  # The next read finds the same, and reports it.
                 found.append((partition, partition.leader_epoch, item.fetch_offset, end_offset))

@@ -22,7 +22,7 @@ from kafkalab.engine.log.partition.validator import TrailingBytes, check_client_
 from kafkalab.engine.log.segments.segment import RELATIVE_OFFSET_MAX, Segment, SegmentInfo
 from kafkalab.engine.log.segments.segments import TimestampOffset
 from kafkalab.engine.log.segments.txn_index import AbortedTransaction
-from kafkalab.engine.record.batch import NO_PRODUCER_ID, STAMP_BYTES, BatchHeader, iter_headers, stamp, stamped_head
+from kafkalab.engine.record.batch import NO_PRODUCER_ID, STAMP_BYTES, BatchHeader, iter_headers, read_header, stamp, stamped_head
 
 
 class AppendInfo(NamedTuple):
@@ -299,8 +299,11 @@ class Log(LogFiles):
         except OSError as error:
             raise self._storage_error("reading", error) from error
 
-    def end_of_read(self, offset: int, size: int) -> int:
-        """The offset after the ``size`` bytes that :meth:`read` has just returned for ``offset``."""
+    def end_of_read(self, offset: int, chunk: bytes | memoryview | FileRegion) -> int:
+        """The offset after a chunk that :meth:`read_chunk` has just returned for ``offset``."""
+        size = len(chunk)
+        if not isinstance(chunk, FileRegion) and (first := read_header(chunk)).size_bytes == size:
+            return first.next_offset
         segment, start = self._segments.position_of(offset)
         return segment.offset_after(start + size)
 

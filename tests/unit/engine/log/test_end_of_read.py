@@ -21,4 +21,4 @@ def test_it_is_the_end_of_the_last_batch_in_old_new_and_compacted_segments(house
     for offset in range(house.log.log_end_offset):
         chunk = house.log.read(offset, max_bytes)
         *_, (_, last) = iter_headers(chunk)
-        assert house.log.end_of_read(offset, len(chunk)) == last.next_offset
+        assert house.log.end_of_read(offset, chunk) == last.next_offset
