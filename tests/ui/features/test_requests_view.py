@@ -335,6 +335,8 @@ def test_in_the_past_later_requests_are_absent_and_later_answers_awaited(live: L
     wire.send(fetch_at_end(live.lab, wire))
     live.wait(lambda: any(row.api == "Fetch" and row.at_ms < player.at_ms for row in view.model.rows))
     waiting_ms = player.at_ms
+    # Rows and frames are stamped by different readings of the clock, so the later request keeps a distance.
+    live.wait(lambda: player.at_ms > waiting_ms + 500)
     with Wire(live.lab.bootstrap_servers, "later") as later:
         later.ask(produce("payments", b"y"))
     live.wait(lambda: count_of(view, "Fetch") and count_of(view, "Produce") == 2)
