@@ -44,6 +44,60 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/app/recording_window.py</name>
+    <message>
+      <source>The cluster is not running.</source>
+      <translation>클러스터가 실행 중이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>without keys and values</source>
+      <translation>키와 값 제외</translation>
+    </message>
+    <message>
+      <source>reading… {percent} %</source>
+      <translation>읽는 중… {percent} %</translation>
+    </message>
+    <message>
+      <source>The recording is damaged, and is shown up to {time}.</source>
+      <translation>녹화가 손상되어 {time}까지만 표시합니다.</translation>
+    </message>
+    <message>
+      <source>The recording is damaged, and nothing of it can be shown.</source>
+      <translation>녹화가 손상되어 아무것도 표시할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/app/recordings.py</name>
+    <message>
+      <source>Open as a recording</source>
+      <translation>녹화로 열기</translation>
+    </message>
+    <message>
+      <source>Open recording…</source>
+      <translation>녹화 열기…</translation>
+    </message>
+    <message>
+      <source>Shows a saved recording in a window of its own</source>
+      <translation>저장된 녹화를 별도의 창에 표시합니다</translation>
+    </message>
+    <message>
+      <source>Opening {path}</source>
+      <translation>{path} 여는 중</translation>
+    </message>
+    <message>
+      <source>Recordings</source>
+      <translation>녹화</translation>
+    </message>
+    <message>
+      <source>All files</source>
+      <translation>모든 파일</translation>
+    </message>
+    <message>
+      <source>Open recording</source>
+      <translation>녹화 열기</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/app/second_start.py</name>
     <message>
       <source>A folder for another cluster</source>

@@ -163,6 +163,10 @@
       <translation>MEMBER_ID_REQUIRED처럼 정상 클라이언트도 받는 오류</translation>
     </message>
     <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
       <source>All clients</source>
       <translation>모든 클라이언트</translation>
     </message>
@@ -253,6 +257,10 @@
     <message>
       <source>left {ago}</source>
       <translation>{ago} 종료</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
     </message>
   </context>
   <context>

@@ -167,6 +167,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/capture/batch_fields.py</name>
+    <message>
+      <source>not idempotent</source>
+      <translation>멱등성 없음</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/capture/export.py</name>
     <message>
       <source>The name of the file must end with .jsonl or .pcapng: {name}</source>
@@ -202,6 +209,99 @@
     <message>
       <source>No message has a field “{name}”. The nearest is {nearest}.</source>
       <translation>“{name}” 필드가 있는 메시지는 없습니다. 가장 비슷한 것은 {nearest}입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/stored_batch.py</name>
+    <message>
+      <source>index entry</source>
+      <translation>인덱스 항목</translation>
+    </message>
+    <message>
+      <source>none up to this offset: a search reads the segment from its start</source>
+      <translation>이 오프셋까지는 없음: 세그먼트를 처음부터 읽어 찾습니다</translation>
+    </message>
+    <message>
+      <source>{name}, in memory until the segment rolls</source>
+      <translation>{name}, 세그먼트가 교체될 때까지 메모리에 있음</translation>
+    </message>
+    <message>
+      <source>a search reads on from there, {size} to this batch</source>
+      <translation>여기부터 읽어 찾습니다. 이 배치까지 {size}</translation>
+    </message>
+    <message>
+      <source>this batch</source>
+      <translation>이 배치</translation>
+    </message>
+    <message>
+      <source>+ the segment's base offset = {offset}</source>
+      <translation>+ 세그먼트의 기준 오프셋 = {offset}</translation>
+    </message>
+    <message>
+      <source>matches: CRC-32C of all bytes after it</source>
+      <translation>일치: 이 필드 뒤 모든 바이트의 CRC-32C</translation>
+    </message>
+    <message>
+      <source>does not match</source>
+      <translation>일치하지 않음</translation>
+    </message>
+    <message>
+      <source>the bytes after this field</source>
+      <translation>이 필드 뒤의 바이트 수</translation>
+    </message>
+    <message>
+      <source>the version of the format</source>
+      <translation>형식의 버전</translation>
+    </message>
+    <message>
+      <source>tombstones and markers stay until {time}</source>
+      <translation>툼스톤과 마커는 {time}까지 유지됩니다</translation>
+    </message>
+    <message>
+      <source>compaction has removed the others</source>
+      <translation>나머지는 컴팩션으로 제거됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>batch header</source>
+      <translation>배치 헤더</translation>
+    </message>
+    <message>
+      <source>the records, decompressed</source>
+      <translation>압축을 푼 레코드</translation>
+    </message>
+    <message>
+      <source>{size} when decompressed</source>
+      <translation>압축을 풀면 {size}</translation>
+    </message>
+    <message>
+      <source>not shown</source>
+      <translation>표시 안 됨</translation>
+    </message>
+    <message>
+      <source>not readable</source>
+      <translation>읽을 수 없음</translation>
+    </message>
+    <message>
+      <source>varint, zigzag {number}</source>
+      <translation>varint, 지그재그 {number}</translation>
+    </message>
+    <message>
+      <source>tombstone</source>
+      <translation>툼스톤</translation>
+    </message>
+    <message>
+      <source>unused</source>
+      <translation>사용되지 않음</translation>
+    </message>
+    <message>
+      <source>record header</source>
+      <translation>레코드 헤더</translation>
     </message>
   </context>
   <context>
@@ -253,6 +353,10 @@
     <message>
       <source>not kept</source>
       <translation>보관 안 함</translation>
+    </message>
+    <message>
+      <source>not asked for</source>
+      <translation>요청하지 않음</translation>
     </message>
     <message>
       <source>not a whole batch</source>
@@ -408,6 +512,10 @@
       <translation>앞선 요청 뒤에서 대기 중</translation>
     </message>
     <message>
+      <source>not delivered: {cause}</source>
+      <translation>전달되지 않음: {cause}</translation>
+    </message>
+    <message>
       <source>no answer yet</source>
       <translation>아직 응답 없음</translation>
     </message>
@@ -418,10 +526,6 @@
     <message>
       <source>no answer is sent with acks=0</source>
       <translation>acks=0이면 응답을 보내지 않음</translation>
-    </message>
-    <message>
-      <source>not delivered: {cause}</source>
-      <translation>전달되지 않음: {cause}</translation>
     </message>
     <message>
       <source>never handled: a rule had cut off the connection</source>
@@ -508,6 +612,14 @@
     <message>
       <source>no offset</source>
       <translation>오프셋 없음</translation>
+    </message>
+    <message>
+      <source>a duplicate of {offset}: recognised, not appended</source>
+      <translation>{offset}의 중복: 브로커가 알아보고 추가하지 않음</translation>
+    </message>
+    <message>
+      <source>offset {offset}: a duplicate of {earlier}</source>
+      <translation>오프셋 {offset}: {earlier}의 중복</translation>
     </message>
     <message>
       <source>records (not kept)</source>
@@ -847,8 +959,19 @@
       <translation>{what} 작업이 {seconds:g}초 안에 성공하지 못했습니다: {reason}</translation>
     </message>
     <message>
+      <source>The request did not succeed within {seconds} s: {reason}</source>
+      <translation>{seconds}초 안에 성공하지 못했습니다: {reason}</translation>
+    </message>
+    <message>
       <source>{what} was accepted, but some brokers had not applied it after {seconds:g} s.</source>
       <translation>{what} 요청이 접수되었지만 {seconds:g}초가 지나도 적용하지 않은 브로커가 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/arguments.py</name>
+    <message>
+      <source>{name} must be of the type {kind}, not {value}.</source>
+      <translation>{name}의 타입은 {kind}이어야 합니다. 받은 값: {value}</translation>
     </message>
   </context>
   <context>
@@ -917,6 +1040,10 @@
     <message>
       <source>The size of the capture was {size}; it can be 0 to {most} MB.</source>
       <translation>캡처 크기가 {size}입니다. 0에서 {most} MB까지 가능합니다.</translation>
+    </message>
+    <message>
+      <source>{path} exists. Give overwrite=True to replace it, or another name.</source>
+      <translation>{path} 파일이 이미 있습니다. 바꾸려면 overwrite=True를 지정하거나 다른 이름을 사용하세요.</translation>
     </message>
     <message>
       <source>{path} cannot be written: {reason}.</source>
@@ -1667,6 +1794,55 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/cluster/lab.py</name>
+    <message>
+      <source>the script</source>
+      <translation>스크립트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/ledger_access.py</name>
+    <message>
+      <source>There is no topic {topic}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>{value} is no entry of the ledger. Each count has them as entries.</source>
+      <translation>{value}은(는) 원장의 항목이 아닙니다. 각 집계의 entries에 항목이 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/log_commands.py</name>
+    <message>
+      <source>{name} on {node}</source>
+      <translation>{node}의 {name}</translation>
+    </message>
+    <message>
+      <source>Roll now</source>
+      <translation>지금 세그먼트 교체</translation>
+    </message>
+    <message>
+      <source>Closes the active segment and begins a new one. Only closed segments are compacted.</source>
+      <translation>활성 세그먼트를 닫고 새 세그먼트를 시작합니다. 닫힌 세그먼트만 컴팩션됩니다.</translation>
+    </message>
+    <message>
+      <source>Roll the log of {name}</source>
+      <translation>{name} 로그의 세그먼트 교체</translation>
+    </message>
+    <message>
+      <source>Clean now</source>
+      <translation>지금 정리</translation>
+    </message>
+    <message>
+      <source>Runs compaction and retention now, whatever the dirty ratio is. What the topic's settings keep stays.</source>
+      <translation>더티 비율과 관계없이 컴팩션과 보존 정책을 지금 적용합니다. 토픽 설정이 보존하는 것은 그대로 남습니다.</translation>
+    </message>
+    <message>
+      <source>Clean the log of {name}</source>
+      <translation>{name} 로그 정리</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/cluster/moves.py</name>
     <message>
       <source>The replicas are still moving after {seconds} s. The move continues; cancel-moves ends it.</source>
@@ -1756,6 +1932,53 @@
     <message>
       <source>node {id}</source>
       <translation>노드 {id}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/nodes/log_access.py</name>
+    <message>
+      <source>{partition} on broker {node_id}: {why}</source>
+      <translation>브로커 {node_id}의 {partition}: {why}</translation>
+    </message>
+    <message>
+      <source>Offset {offset} is not in the log, which starts at {start} and ends before {end}.</source>
+      <translation>오프셋 {offset}은(는) 로그에 없습니다. 로그는 {start}에서 시작해 {end} 앞에서 끝납니다.</translation>
+    </message>
+    <message>
+      <source>Compaction has removed the batch at offset {offset}.</source>
+      <translation>오프셋 {offset}의 배치는 컴팩션으로 제거되었습니다.</translation>
+    </message>
+    <message>
+      <source>The compaction goes on after {seconds:g} s.</source>
+      <translation>{seconds:g}초가 지났지만 컴팩션이 계속되고 있습니다.</translation>
+    </message>
+    <message>
+      <source>There is no topic {topic!r}.</source>
+      <translation>{topic} 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Topic {topic!r} has no partition {partition}; it has 0 to {last}.</source>
+      <translation>토픽 {topic!r}에는 파티션 {partition}이(가) 없습니다. 0부터 {last}까지 있습니다.</translation>
+    </message>
+    <message>
+      <source>Node {node_id} has no replica of {name}.</source>
+      <translation>노드 {node_id}에는 {name}의 복제본이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The broker is not running; it is {state}.</source>
+      <translation>브로커가 실행 중이 아닙니다. 상태: {state}.</translation>
+    </message>
+    <message>
+      <source>The broker did not answer.</source>
+      <translation>브로커가 응답하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>The node has no such replica, or it is offline.</source>
+      <translation>노드에 이 복제본이 없거나 복제본이 오프라인입니다.</translation>
+    </message>
+    <message>
+      <source>Its files cannot be used: {why}</source>
+      <translation>파일을 사용할 수 없습니다: {why}</translation>
     </message>
   </context>
   <context>
@@ -3547,6 +3770,41 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/recording/file.py</name>
+    <message>
+      <source>{path} exists and is not a recording. Choose another name.</source>
+      <translation>{path} 경로에 녹화가 아닌 파일이 있습니다. 다른 이름을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be written: {reason}.</source>
+      <translation>{path}에 쓸 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>{path} is not a recording of KafkaLab.</source>
+      <translation>{path} 파일은 KafkaLab 녹화가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>{path} has format {number}, and this version reads up to format {known}. Update KafkaLab.</source>
+      <translation>{path} 파일의 형식은 {number}이며 이 버전은 형식 {known}까지 읽습니다. KafkaLab을 업데이트하세요.</translation>
+    </message>
+    <message>
+      <source>{path} cannot be read: {reason}.</source>
+      <translation>{path} 파일을 읽을 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>{path} ends before its first moment.</source>
+      <translation>{path} 파일이 첫 시점 전에 끝납니다.</translation>
+    </message>
+    <message>
+      <source>The recording ends early, after {seconds:,.1f} s: it is cut short, damaged or still being written.</source>
+      <translation>녹화가 {seconds:,.1f}초 만에 일찍 끝납니다. 잘렸거나 손상되었거나 아직 기록 중입니다.</translation>
+    </message>
+    <message>
+      <source>{path} is not opened, because it or a part of it unpacks to more than {size:,} MB.</source>
+      <translation>{path} 파일은 전체 또는 일부의 압축을 풀면 {size:,} MB를 넘으므로 열지 않습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/replica/fetcher.py</name>
     <message>
       <source>broker {node_id}, the leader, ended leader epoch {epoch} at offset {offset}</source>
@@ -3559,6 +3817,29 @@
     <message>
       <source>the log of broker {node_id}, the leader, starts at {offset}</source>
       <translation>리더인 브로커 {node_id}의 로그가 {offset}에서 시작함</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/replica/upkeep.py</name>
+    <message>
+      <source>The active segment is empty.</source>
+      <translation>활성 세그먼트가 비어 있습니다.</translation>
+    </message>
+    <message>
+      <source>The log has changed during the compaction. Try again.</source>
+      <translation>컴팩션 도중 로그가 바뀌었습니다. 다시 시도하세요.</translation>
+    </message>
+    <message>
+      <source>The topic is not compacted (cleanup.policy), and retention has no segment to delete.</source>
+      <translation>컴팩션 대상 토픽이 아니며(cleanup.policy), 보존 정책으로 삭제할 세그먼트도 없습니다.</translation>
+    </message>
+    <message>
+      <source>The log is empty.</source>
+      <translation>로그가 비어 있습니다.</translation>
+    </message>
+    <message>
+      <source>All records are in the active segment, which is never cleaned. Roll the log first.</source>
+      <translation>모든 레코드가 활성 세그먼트에 있으며, 활성 세그먼트는 정리되지 않습니다. 먼저 세그먼트를 교체하세요.</translation>
     </message>
   </context>
   <context>
@@ -3584,6 +3865,37 @@
     <message>
       <source>the metadata log in {path} cannot be used: {reason}</source>
       <translation>{path}의 메타데이터 로그를 사용할 수 없음: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/cleaner.py</name>
+    <message>
+      <source>The broker's cleaner is off (log.cleaner.enable, log.cleaner.threads).</source>
+      <translation>브로커의 클리너가 꺼져 있습니다(log.cleaner.enable, log.cleaner.threads).</translation>
+    </message>
+    <message>
+      <source>The log is not compacted until the broker restarts: {cause}</source>
+      <translation>브로커를 다시 시작할 때까지 이 로그는 컴팩션되지 않습니다: {cause}</translation>
+    </message>
+    <message>
+      <source>The log is not compacted while it moves to another directory.</source>
+      <translation>다른 디렉터리로 옮기는 동안에는 로그가 컴팩션되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>An open transaction holds back compaction from offset {offset} on.</source>
+      <translation>열린 트랜잭션 때문에 오프셋 {offset}부터는 컴팩션이 보류됩니다.</translation>
+    </message>
+    <message>
+      <source>Compaction stops at offset {offset}: the segment there has records that are not committed.</source>
+      <translation>컴팩션은 오프셋 {offset}에서 멈춥니다. 그 세그먼트에 커밋되지 않은 레코드가 있습니다.</translation>
+    </message>
+    <message>
+      <source>Records from offset {offset} on are too young to compact for another {span} (min.compaction.lag.ms).</source>
+      <translation>오프셋 {offset}부터의 레코드는 {span} 더 지나야 컴팩션할 수 있습니다(min.compaction.lag.ms).</translation>
+    </message>
+    <message>
+      <source>Records from offset {offset} on have just become old enough (min.compaction.lag.ms).</source>
+      <translation>오프셋 {offset}부터의 레코드는 방금 컴팩션할 수 있게 되었습니다(min.compaction.lag.ms).</translation>
     </message>
   </context>
   <context>
@@ -3725,16 +4037,20 @@
   <context>
     <name>kafkalab/engine/telemetry/wording/faults.py</name>
     <message>
-      <source>clients</source>
-      <translation>클라이언트</translation>
-    </message>
-    <message>
       <source>{source} and {target} are cut off from each other</source>
       <translation>{source}과(와) {target} 사이 차단됨</translation>
     </message>
     <message>
       <source>{target} receives nothing from {source}</source>
       <translation>{target}이(가) {source}(으)로부터 수신하지 못함</translation>
+    </message>
+    <message>
+      <source>{source} is cut off from {others}</source>
+      <translation>{source}과(와) {others} 사이 차단됨</translation>
+    </message>
+    <message>
+      <source>{others} receive nothing from {source}</source>
+      <translation>{others}이(가) {source}(으)로부터 수신하지 못함</translation>
     </message>
     <message>
       <source>link between {source} and {target}: {fault}</source>
@@ -3854,6 +4170,31 @@
     <message>
       <source>open for {span}</source>
       <translation>{span} 동안 열림</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/ledger.py</name>
+    <message numerus="yes">
+      <source>{name}: {n} acknowledged records lost</source>
+      <translation>
+        <numerusform>{name}: 확인 응답된 레코드 {n}개 유실</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{old} had not written them to its disk</source>
+      <translation>{old}이(가) 디스크에 쓰기 전이었습니다</translation>
+    </message>
+    <message>
+      <source>{old} acknowledged them with acks=1 before the new leader, {new}, had them</source>
+      <translation>새 리더 {new}이(가) 받기 전에 {old}이(가) acks=1로 확인 응답했습니다</translation>
+    </message>
+    <message>
+      <source>{new} became the leader without them</source>
+      <translation>{new}이(가) 이 레코드 없이 리더가 되었습니다</translation>
+    </message>
+    <message>
+      <source>offsets {first} to {last} of leader epoch {epoch}, written by {clients}</source>
+      <translation>리더 에포크 {epoch}의 오프셋 {first}~{last}, 쓴 클라이언트: {clients}</translation>
     </message>
   </context>
   <context>
@@ -4142,6 +4483,17 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/telemetry/wording/recorded.py</name>
+    <message>
+      <source>command: {command}</source>
+      <translation>명령: {command}</translation>
+    </message>
+    <message>
+      <source>failed: {title}</source>
+      <translation>실패: {title}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/telemetry/wording/rules.py</name>
     <message>
       <source>Fail {requests} with {detail}</source>
@@ -4354,8 +4706,171 @@
   <context>
     <name>kafkalab/engine/telemetry/wording/voice.py</name>
     <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
       <source>by {cause}</source>
       <translation>{cause}에 의해</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/why/entries.py</name>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message numerus="yes">
+      <source>{node} acknowledged {n} records of {client} with acks={acks}</source>
+      <translation>
+        <numerusform>{node}이(가) {client}의 레코드 {n}개에 acks={acks}(으)로 확인 응답</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>The election of {node} was not recorded.</source>
+      <translation>{node}의 선출은 기록되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>{node} began to lead without the records from offset {offset} on</source>
+      <translation>{node}이(가) 오프셋 {offset}부터의 레코드 없이 리더 시작</translation>
+    </message>
+    <message>
+      <source>No restart of {node} was recorded.</source>
+      <translation>{node}의 재시작은 기록되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>No truncation of these records by {node} has been recorded so far.</source>
+      <translation>{node}이(가) 이 레코드를 잘라낸 기록은 아직 없습니다.</translation>
+    </message>
+    <message>
+      <source>{node} appended the first copy</source>
+      <translation>{node}이(가) 첫 사본 추가</translation>
+    </message>
+    <message>
+      <source>{node} appended a batch that was sent later</source>
+      <translation>{node}이(가) 나중에 전송된 배치 추가</translation>
+    </message>
+    <message numerus="yes">
+      <source>{node} appended {n} records of {client}</source>
+      <translation>
+        <numerusform>{node}이(가) {client}의 레코드 {n}개 추가</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>with acks=0 the producer asks for no answer</source>
+      <translation>acks=0이면 프로듀서가 응답을 요구하지 않음</translation>
+    </message>
+    <message numerus="yes">
+      <source>{client} sent {n} records again, and {node} appended them</source>
+      <translation>
+        <numerusform>{client}이(가) 레코드 {n}개를 다시 전송하고 {node}이(가) 추가</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>the producer is not idempotent</source>
+      <translation>프로듀서에 멱등성이 없음</translation>
+    </message>
+    <message>
+      <source>No recorded fault explains why this attempt failed.</source>
+      <translation>이 시도가 실패한 이유를 설명하는 장애 기록이 없습니다.</translation>
+    </message>
+    <message>
+      <source>{client} was answered with {error}</source>
+      <translation>{client}에 {error} 응답</translation>
+    </message>
+    <message>
+      <source>no answer reached {client}</source>
+      <translation>{client}에 응답이 도달하지 않음</translation>
+    </message>
+    <message>
+      <source>No rebalance or reset was recorded between the two fetches.</source>
+      <translation>두 페치 사이에 기록된 리밸런스나 재설정이 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{client} fetched {n} records again</source>
+      <translation>
+        <numerusform>{client}이(가) 레코드 {n}개를 다시 페치</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>it began at the committed offset</source>
+      <translation>커밋된 오프셋에서 시작함</translation>
+    </message>
+    <message>
+      <source>it changed its position</source>
+      <translation>위치를 바꿈</translation>
+    </message>
+    <message>
+      <source>the log's start passed them</source>
+      <translation>로그 시작이 이 레코드를 지나감</translation>
+    </message>
+    <message>
+      <source>an offset beyond them was committed</source>
+      <translation>그 뒤의 오프셋이 커밋됨</translation>
+    </message>
+    <message numerus="yes">
+      <source>{group} was never given {n} records</source>
+      <translation>
+        <numerusform>{group} 그룹에 레코드 {n}개가 전달되지 않음</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{client} had fetched the records before offset {offset}</source>
+      <translation>{client}이(가) 오프셋 {offset} 앞의 레코드까지 페치</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/why/errors.py</name>
+    <message>
+      <source>No change of the partition's leader was recorded before this.</source>
+      <translation>이전에 파티션 리더가 바뀐 기록이 없습니다.</translation>
+    </message>
+    <message>
+      <source>How {node} left the ISR was not recorded.</source>
+      <translation>{node}이(가) ISR에서 빠진 경위는 기록되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>No deletion or truncation of this offset was recorded.</source>
+      <translation>이 오프셋이 삭제되거나 잘린 기록이 없습니다.</translation>
+    </message>
+    <message>
+      <source>No rebalance of the group was recorded before this.</source>
+      <translation>이전에 그룹이 리밸런스한 기록이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/why/tracer.py</name>
+    <message>
+      <source>Earlier causes are left out.</source>
+      <translation>더 앞선 원인은 생략했습니다.</translation>
+    </message>
+    <message>
+      <source>No recorded fault explains the silence of {node}.</source>
+      <translation>{node}이(가) 응답하지 않은 이유를 설명하는 장애 기록이 없습니다.</translation>
+    </message>
+    <message>
+      <source>How the partition lost its leader was not recorded.</source>
+      <translation>파티션이 리더를 잃은 경위는 기록되지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>Further changes of the group are left out.</source>
+      <translation>그룹의 나머지 변경은 생략했습니다.</translation>
+    </message>
+    <message>
+      <source>{new} has replaced {old} as the coordinator of {group}</source>
+      <translation>{group} 그룹의 코디네이터가 {old}에서 {new}(으)로 바뀜</translation>
+    </message>
+    <message>
+      <source>Brokers cannot see why {member} fell silent: it may have crashed, hung or lost its network.</source>
+      <translation>브로커는 {member} 멤버가 조용해진 이유를 알 수 없습니다. 비정상 종료되었거나 멈췄거나 네트워크가 끊겼을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>{member} is no longer a member of {group}</source>
+      <translation>{member} 멤버가 {group} 그룹에서 빠짐</translation>
     </message>
   </context>
 </TS>

@@ -121,6 +121,10 @@
       </translation>
     </message>
     <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
       <source>controller {leader} · epoch {epoch}</source>
       <translation>컨트롤러 {leader} · 에포크 {epoch}</translation>
     </message>

@@ -507,17 +507,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/groups/position.py</name>
-    <message>
-      <source>high watermark {offset}</source>
-      <translation>하이 워터마크 {offset}</translation>
-    </message>
-    <message>
-      <source>reads next: {offset}</source>
-      <translation>다음에 읽을 위치: {offset}</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/groups/questions.py</name>
     <message>
       <source>Remove</source>
@@ -547,6 +536,10 @@
     <message>
       <source>Later</source>
       <translation>다음</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
     </message>
     <message>
       <source>Rebalances</source>

@@ -260,6 +260,15 @@
       <translation>실패</translation>
     </message>
     <message>
+      <source>Lost</source>
+      <comment>records</comment>
+      <translation>유실</translation>
+    </message>
+    <message>
+      <source>Acknowledged, and not in the present leader's log.</source>
+      <translation>확인 응답을 받았지만 현재 리더의 로그에 없습니다.</translation>
+    </message>
+    <message>
       <source>Buffer</source>
       <translation>버퍼</translation>
     </message>

@@ -250,13 +250,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/requests/message_tree.py</name>
-    <message>
-      <source>Copy value</source>
-      <translation>값 복사</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/requests/model.py</name>
     <message>
       <source>Time</source>
@@ -352,6 +345,10 @@
     <message>
       <source>No captured request matches.</source>
       <translation>일치하는 요청이 캡처에 없습니다.</translation>
+    </message>
+    <message>
+      <source>The capture has no request from before this moment.</source>
+      <translation>이 시점 이전의 요청은 캡처에 없습니다.</translation>
     </message>
     <message>
       <source>No request of this program is in the capture.</source>

@@ -35,6 +35,10 @@
       <translation>이 규칙을 추가하는 pytest 테스트를 복사합니다.</translation>
     </message>
     <message>
+      <source>Edit…</source>
+      <translation>편집…</translation>
+    </message>
+    <message>
       <source>Remove</source>
       <translation>제거</translation>
     </message>
@@ -132,6 +136,18 @@
       <translation>규칙 추가</translation>
     </message>
     <message>
+      <source>The changed rule keeps its place in the order. It gets a new number and new counts; held requests go on.</source>
+      <translation>바뀐 규칙은 순서를 유지합니다. 번호와 횟수는 새로 시작하며, 보류된 요청은 계속 진행됩니다.</translation>
+    </message>
+    <message>
+      <source>Edit rule {rule}</source>
+      <translation>규칙 {rule} 편집</translation>
+    </message>
+    <message>
+      <source>Change rule</source>
+      <translation>규칙 변경</translation>
+    </message>
+    <message>
       <source>Then</source>
       <translation>동작</translation>
     </message>
@@ -168,6 +184,10 @@
       <translation>무작위</translation>
     </message>
     <message>
+      <source>any API</source>
+      <translation>모든 API</translation>
+    </message>
+    <message>
       <source>API</source>
       <translation>API</translation>
     </message>
@@ -202,10 +222,6 @@
     <message>
       <source>Requests of nodes, not of clients</source>
       <translation>클라이언트가 아닌 노드의 요청</translation>
-    </message>
-    <message>
-      <source>any API</source>
-      <translation>모든 API</translation>
     </message>
   </context>
   <context>

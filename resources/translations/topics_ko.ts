@@ -2,6 +2,21 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/topics/cleaning.py</name>
+    <message>
+      <source>No broker with a replica is running.</source>
+      <translation>복제본이 있는 브로커 중 실행 중인 것이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Roll now</source>
+      <translation>지금 세그먼트 교체</translation>
+    </message>
+    <message>
+      <source>Clean now</source>
+      <translation>지금 정리</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/topics/facts.py</name>
     <message>
       <source>Topic</source>
@@ -54,6 +69,10 @@
     <message>
       <source>Segments</source>
       <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
     </message>
   </context>
   <context>
@@ -299,40 +318,20 @@
   <context>
     <name>kafkalab/ui/features/topics/log_tab.py</name>
     <message>
-      <source>Tail</source>
-      <translation>끝부분</translation>
-    </message>
-    <message>
-      <source>Records behind the leader's log end</source>
-      <translation>리더의 로그 끝보다 뒤처진 레코드</translation>
-    </message>
-    <message>
-      <source>Whole log</source>
-      <translation>전체 로그</translation>
-    </message>
-    <message>
-      <source>Offsets from the beginning of the log</source>
-      <translation>로그 처음부터의 오프셋</translation>
-    </message>
-    <message>
-      <source>Segments</source>
-      <translation>세그먼트</translation>
-    </message>
-    <message>
-      <source>Partitions</source>
+      <source>Partition</source>
       <translation>파티션</translation>
-    </message>
-    <message>
-      <source>line across: high watermark · E: eligible to lead · L: last leader · + −: being added or removed</source>
-      <translation>세로선: 하이 워터마크 · E: 리더 자격 있음 · L: 마지막 리더 · + −: 추가 또는 제거 중</translation>
-    </message>
-    <message>
-      <source>T: held back by a transaction</source>
-      <translation>T: 트랜잭션으로 보류됨</translation>
     </message>
     <message>
       <source>Partitions appear here with their leader, in-sync replicas and offsets.</source>
       <translation>파티션의 리더, 동기화된 복제본, 오프셋이 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>Partition {number}</source>
+      <translation>파티션 {number}</translation>
+    </message>
+    <message>
+      <source>All partitions</source>
+      <translation>모든 파티션</translation>
     </message>
   </context>
   <context>
@@ -586,75 +585,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/replica_bars.py</name>
-    <message>
-      <source>Log ends and high watermark of each replica</source>
-      <translation>복제본별 로그 끝과 하이 워터마크</translation>
-    </message>
-    <message>
-      <source>log end</source>
-      <translation>로그 끝</translation>
-    </message>
-    <message>
-      <source>no leader</source>
-      <translation>리더 없음</translation>
-    </message>
-    <message>
-      <source>leader {id} · epoch {epoch}</source>
-      <translation>리더 {id} · 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>high watermark {high_watermark}</source>
-      <translation>하이 워터마크 {high_watermark}</translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message numerus="yes">
-      <source>{n} segments</source>
-      <translation>
-        <numerusform>세그먼트 {n}개</numerusform>
-      </translation>
-    </message>
-    <message>
-      <source>in sync {brokers}</source>
-      <translation>동기화됨 {brokers}</translation>
-    </message>
-    <message>
-      <source>not answering: {ids}</source>
-      <translation>응답 없음: {ids}</translation>
-    </message>
-    <message>
-      <source>eligible to lead {brokers}</source>
-      <translation>리더 후보 {brokers}</translation>
-    </message>
-    <message>
-      <source>last leader {ids}</source>
-      <translation>마지막 리더 {ids}</translation>
-    </message>
-    <message>
-      <source>moving: {ids}</source>
-      <translation>이동 중: {ids}</translation>
-    </message>
-    <message>
-      <source>none</source>
-      <translation>없음</translation>
-    </message>
-    <message>
-      <source>broker {id} {role} at {offset}</source>
-      <translation>브로커 {id} {role}, 위치 {offset}</translation>
-    </message>
-    <message>
-      <source>led by broker {id}</source>
-      <translation>리더는 브로커 {id}</translation>
-    </message>
-    <message>
-      <source>high watermark</source>
-      <translation>하이 워터마크</translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/topics/replica_grid.py</name>
     <message>
       <source>leaving</source>
@@ -786,27 +716,6 @@
     </message>
   </context>
   <context>
-    <name>kafkalab/ui/features/topics/segment_lane.py</name>
-    <message>
-      <source>Segments of each replica</source>
-      <translation>복제본별 세그먼트</translation>
-    </message>
-    <message>
-      <source>broker {id}: offsets {first} to {end}, {size}</source>
-      <translation>브로커 {id}: 오프셋 {first}~{end}, {size}</translation>
-    </message>
-    <message>
-      <source>broker {id}: the active segment, offsets {first} to {end}, {size}</source>
-      <translation>브로커 {id}: 활성 세그먼트, 오프셋 {first}~{end}, {size}</translation>
-    </message>
-    <message numerus="yes">
-      <source>broker {id}: {n} segments, {size}</source>
-      <translation>
-        <numerusform>브로커 {id}: 세그먼트 {n}개, {size}</numerusform>
-      </translation>
-    </message>
-  </context>
-  <context>
     <name>kafkalab/ui/features/topics/segment_rows.py</name>
     <message>
       <source>active</source>
@@ -880,20 +789,28 @@
       <translation>리더의 세그먼트</translation>
     </message>
     <message>
-      <source>width: offsets · height: bytes per offset · outlined: active · pale: compacted · hatched: before the log start</source>
-      <translation>너비: 오프셋 · 높이: 오프셋당 바이트 · 윤곽선: 활성 · 옅은 색: 컴팩션됨 · 빗금: 로그 시작 이전</translation>
-    </message>
-    <message>
       <source>Segments</source>
       <translation>세그먼트</translation>
     </message>
     <message>
-      <source>Segments of {partition}</source>
-      <translation>{partition}의 세그먼트</translation>
+      <source>Lists the leader's segments, and when each is deleted</source>
+      <translation>리더의 세그먼트와 각각의 삭제 시점을 보여 줍니다</translation>
+    </message>
+    <message>
+      <source>Roll now</source>
+      <translation>지금 세그먼트 교체</translation>
+    </message>
+    <message>
+      <source>Clean now</source>
+      <translation>지금 정리</translation>
     </message>
     <message>
       <source>broker {id}</source>
       <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
     </message>
     <message numerus="yes">
       <source>{n} segments</source>

@@ -130,6 +130,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/bridge/replica_logs.py</name>
+    <message>
+      <source>The files of a replica can be read only in a cluster that KafkaLab runs.</source>
+      <translation>복제본의 파일은 KafkaLab이 실행하는 클러스터에서만 읽을 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/bridge/saved_clusters.py</name>
     <message>
       <source>That is the cluster of this window, which would stop. Enter the address of another one.</source>
@@ -947,6 +954,69 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/itemmodels/inspected_records.py</name>
+    <message>
+      <source>no longer in this log</source>
+      <translation>이 로그에 더 이상 없음</translation>
+    </message>
+    <message>
+      <source>state</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>broker</source>
+      <translation>브로커</translation>
+    </message>
+    <message>
+      <source>segment</source>
+      <translation>세그먼트</translation>
+    </message>
+    <message>
+      <source>commits a transaction</source>
+      <translation>트랜잭션을 커밋함</translation>
+    </message>
+    <message>
+      <source>aborts a transaction</source>
+      <translation>트랜잭션을 중단함</translation>
+    </message>
+    <message>
+      <source>marker</source>
+      <translation>마커</translation>
+    </message>
+    <message>
+      <source>key</source>
+      <translation>키</translation>
+    </message>
+    <message>
+      <source>value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>replaced by</source>
+      <translation>대체한 레코드</translation>
+    </message>
+    <message>
+      <source>Show</source>
+      <translation>보기</translation>
+    </message>
+    <message>
+      <source>timestamp</source>
+      <translation>타임스탬프</translation>
+    </message>
+    <message>
+      <source>leader epoch</source>
+      <translation>리더 에포크</translation>
+    </message>
+    <message>
+      <source>producer id</source>
+      <translation>프로듀서 ID</translation>
+    </message>
+    <message>
+      <source>sequence</source>
+      <translation>시퀀스</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/itemmodels/inspected_transactions.py</name>
     <message>
       <source>state</source>
@@ -1266,6 +1336,29 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/answers.py</name>
+    <message>
+      <source>A rebalance of {group}</source>
+      <translation>{group}의 리밸런스</translation>
+    </message>
+    <message>
+      <source>The leader of {partition}</source>
+      <translation>{partition}의 리더</translation>
+    </message>
+    <message>
+      <source>The leader of the quorum</source>
+      <translation>쿼럼의 리더</translation>
+    </message>
+    <message>
+      <source>{node} answered {api} of {client} with {error}</source>
+      <translation>{node}이(가) {client}의 {api}에 {error} 응답</translation>
+    </message>
+    <message>
+      <source>a client</source>
+      <translation>클라이언트</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/attached_cluster.py</name>
     <message>
       <source>No connection</source>
@@ -1285,6 +1378,69 @@
     <message>
       <source>This cluster is attached read-only. To allow changes, edit it on the page of clusters.</source>
       <translation>이 클러스터는 읽기 전용으로 연결되어 있습니다. 변경을 허용하려면 클러스터 목록에서 편집하세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/cleaning.py</name>
+    <message>
+      <source>Compaction is running.</source>
+      <translation>컴팩션이 진행 중입니다.</translation>
+    </message>
+    <message>
+      <source>Compaction waits until more than {limit:g} % is dirty (min.cleanable.dirty.ratio); {dirty} of {total} is.</source>
+      <translation>컴팩션은 더티 비율이 {limit:g} %를 넘을 때까지 기다립니다(min.cleanable.dirty.ratio). 지금은 {total} 중 {dirty}입니다.</translation>
+    </message>
+    <message>
+      <source>Compaction is due, because a record is older than max.compaction.lag.ms. The cleaner looks for work every {span}.</source>
+      <translation>max.compaction.lag.ms보다 오래된 레코드가 있어 컴팩션할 차례입니다. 클리너는 {span}마다 할 일을 찾습니다.</translation>
+    </message>
+    <message>
+      <source>Compaction is due: {dirty} of {total} is dirty. The cleaner looks for work every {span} (log.cleaner.backoff.ms).</source>
+      <translation>컴팩션할 차례입니다. {total} 중 {dirty}이(가) 더티 상태입니다. 클리너는 {span}마다 할 일을 찾습니다(log.cleaner.backoff.ms).</translation>
+    </message>
+    <message>
+      <source>Everything is compacted.</source>
+      <translation>모두 컴팩션되었습니다.</translation>
+    </message>
+    <message>
+      <source>The log is empty.</source>
+      <translation>로그가 비어 있습니다.</translation>
+    </message>
+    <message>
+      <source>The active segment is never cleaned; it is old enough, and rolls when the next record arrives.</source>
+      <translation>활성 세그먼트는 정리되지 않습니다. 충분히 오래되었으므로 다음 레코드가 도착하면 교체됩니다.</translation>
+    </message>
+    <message>
+      <source>The active segment is never cleaned; it rolls at {size} (segment.bytes).</source>
+      <translation>활성 세그먼트는 정리되지 않습니다. {size}에 이르면 교체됩니다(segment.bytes).</translation>
+    </message>
+    <message>
+      <source>The active segment is never cleaned; it rolls with the first record after another {span}, or at {size}.</source>
+      <translation>활성 세그먼트는 정리되지 않습니다. {span} 뒤 첫 레코드가 도착하거나 {size}에 이르면 교체됩니다.</translation>
+    </message>
+    <message>
+      <source>The next compaction removes tombstones or markers that have outlived delete.retention.ms.</source>
+      <translation>다음 컴팩션이 delete.retention.ms가 지난 툼스톤이나 마커를 제거합니다.</translation>
+    </message>
+    <message>
+      <source>Tombstones and markers stay for another {span} (delete.retention.ms).</source>
+      <translation>툼스톤과 마커는 {span} 더 유지됩니다(delete.retention.ms).</translation>
+    </message>
+    <message>
+      <source>Retention deletes whole segments, the oldest first. The broker checks every {span}.</source>
+      <translation>보존 정책은 가장 오래된 것부터 세그먼트 단위로 삭제합니다. 브로커는 {span}마다 확인합니다.</translation>
+    </message>
+    <message>
+      <source>The oldest segment has expired ({setting}). The broker checks every {span} (log.retention.check.interval.ms).</source>
+      <translation>가장 오래된 세그먼트가 만료되었습니다({setting}). 브로커는 {span}마다 확인합니다(log.retention.check.interval.ms).</translation>
+    </message>
+    <message>
+      <source>kept</source>
+      <translation>보존</translation>
+    </message>
+    <message>
+      <source>Retention deletes whole segments; the oldest goes {when} ({setting}).</source>
+      <translation>보존 정책은 세그먼트 단위로 삭제합니다. 가장 오래된 세그먼트의 삭제 시점: {when}({setting}).</translation>
     </message>
   </context>
   <context>
@@ -1395,6 +1551,65 @@
     <message>
       <source>link between {one} and {other}</source>
       <translation>{one}과(와) {other} 사이의 링크</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/comparison.py</name>
+    <message>
+      <source>state</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>default</source>
+      <translation>기본값</translation>
+    </message>
+    <message>
+      <source>hidden</source>
+      <translation>숨김</translation>
+    </message>
+    <message>
+      <source>replicas</source>
+      <translation>복제본</translation>
+    </message>
+    <message>
+      <source>log start offset</source>
+      <translation>로그 시작 오프셋</translation>
+    </message>
+    <message>
+      <source>high watermark</source>
+      <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>log end offset</source>
+      <translation>로그 끝 오프셋</translation>
+    </message>
+    <message>
+      <source>assignment</source>
+      <translation>할당</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>assigned to</source>
+      <translation>할당 대상</translation>
+    </message>
+    <message>
+      <source>committed offset</source>
+      <translation>커밋된 오프셋</translation>
+    </message>
+    <message>
+      <source>{node_id} in epoch {epoch}</source>
+      <translation>{node_id} (에포크 {epoch})</translation>
     </message>
   </context>
   <context>
@@ -2039,6 +2254,159 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/ledger_words.py</name>
+    <message>
+      <source>acknowledged</source>
+      <translation>확인 응답됨</translation>
+    </message>
+    <message>
+      <source>A success was delivered to the producer.</source>
+      <translation>프로듀서에 성공 응답이 전달되었습니다.</translation>
+    </message>
+    <message>
+      <source>lost</source>
+      <comment>records</comment>
+      <translation>유실</translation>
+    </message>
+    <message>
+      <source>Acknowledged, and not in the present leader's log.</source>
+      <translation>확인 응답을 받았지만 현재 리더의 로그에 없습니다.</translation>
+    </message>
+    <message>
+      <source>duplicated</source>
+      <translation>중복</translation>
+    </message>
+    <message>
+      <source>Appended again after a lost answer or an error.</source>
+      <translation>응답 유실이나 오류 뒤에 다시 추가되었습니다.</translation>
+    </message>
+    <message>
+      <source>reordered</source>
+      <translation>순서 바뀜</translation>
+    </message>
+    <message>
+      <source>Appended behind a batch that was sent later.</source>
+      <translation>나중에 전송된 배치 뒤에 추가되었습니다.</translation>
+    </message>
+    <message>
+      <source>in doubt</source>
+      <translation>불확실</translation>
+    </message>
+    <message>
+      <source>Appended, and the producer never learned it.</source>
+      <translation>추가되었지만 프로듀서는 이를 알지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>fetched again</source>
+      <translation>다시 페치됨</translation>
+    </message>
+    <message>
+      <source>Given to a group more than once.</source>
+      <translation>한 그룹에 두 번 이상 전달되었습니다.</translation>
+    </message>
+    <message>
+      <source>skipped</source>
+      <comment>records</comment>
+      <translation>건너뜀</translation>
+    </message>
+    <message>
+      <source>Never given to a group: deleted first, or jumped over.</source>
+      <translation>그룹에 전달된 적이 없습니다. 먼저 삭제되었거나 건너뛰었습니다.</translation>
+    </message>
+    <message>
+      <source>With acks=0 nothing is acknowledged, so those records never count as lost.</source>
+      <translation>acks=0이면 확인 응답이 없으므로 그 레코드는 유실로 집계되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>A leader's process ended before it had reported everything.</source>
+      <translation>리더의 프로세스가 모두 보고하기 전에 종료되었습니다.</translation>
+    </message>
+    <message>
+      <source>A connection broke: requests may not have arrived, and answers may not have been read.</source>
+      <translation>연결이 끊겼습니다. 요청이 도착하지 않았거나 응답을 읽지 못했을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>More has happened than the ledger keeps in detail.</source>
+      <translation>원장이 자세히 보관하는 양보다 많은 일이 일어났습니다.</translation>
+    </message>
+    <message>
+      <source>Consumers of several groups have one client id, and a fetch does not name its group.</source>
+      <translation>여러 그룹의 컨슈머가 같은 클라이언트 ID를 쓰며, 페치에는 그룹 이름이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Broker {old} accepted them with acks=1, and broker {new} was elected before it had copied them.</source>
+      <translation>브로커 {old}이(가) acks=1로 받았고, 브로커 {new}이(가) 이를 복제하기 전에 선출되었습니다.</translation>
+    </message>
+    <message>
+      <source>Broker {old} acknowledged them, and broker {new} was elected although it did not have them.</source>
+      <translation>브로커 {old}이(가) 확인 응답했지만, 이를 갖지 않은 브로커 {new}이(가) 선출되었습니다.</translation>
+    </message>
+    <message>
+      <source>Broker {old} acknowledged them, but they were not on its disk when it started again.</source>
+      <translation>브로커 {old}이(가) 확인 응답했지만, 다시 시작했을 때 디스크에 없었습니다.</translation>
+    </message>
+    <message>
+      <source>The producer {client} was answered with {error}.</source>
+      <translation>{client} 프로듀서가 {error} 응답을 받았습니다.</translation>
+    </message>
+    <message>
+      <source>No answer reached the producer {client}.</source>
+      <translation>{client} 프로듀서에 응답이 도달하지 않았습니다.</translation>
+    </message>
+    <message>
+      <source>With acks=0, the producer {client} asks for no answer.</source>
+      <translation>acks=0이므로 {client} 프로듀서는 응답을 요구하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The consumer {client} began at the committed offset.</source>
+      <translation>{client} 컨슈머가 커밋된 오프셋에서 시작했습니다.</translation>
+    </message>
+    <message>
+      <source>The consumer {client} of group {group} changed its position.</source>
+      <translation>{group} 그룹의 {client} 컨슈머가 위치를 바꿨습니다.</translation>
+    </message>
+    <message>
+      <source>An offset beyond them was committed for group {group}.</source>
+      <translation>{group} 그룹에 그 뒤의 오프셋이 커밋되었습니다.</translation>
+    </message>
+    <message>
+      <source>They were deleted before group {group} had fetched them.</source>
+      <translation>{group} 그룹이 페치하기 전에 삭제되었습니다.</translation>
+    </message>
+    <message>
+      <source>at least {count}</source>
+      <translation>{count} 이상</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} acknowledged records are not in the leader's log.</source>
+      <translation>
+        <numerusform>확인 응답된 레코드 {n}개가 리더의 로그에 없습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records were written again.</source>
+      <translation>
+        <numerusform>레코드 {n}개가 다시 쓰였습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records are behind records that were sent later.</source>
+      <translation>
+        <numerusform>레코드 {n}개가 나중에 전송된 레코드 뒤에 있습니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records were never given to their group.</source>
+      <translation>
+        <numerusform>레코드 {n}개가 그룹에 전달되지 않았습니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Broker {old} accepted them with acks=1 while it was cut off from broker {new}, the next leader.</source>
+      <translation>브로커 {old}이(가) 다음 리더인 브로커 {new}과(와) 차단된 동안 acks=1로 받았습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/links.py</name>
     <message>
       <source>cluster</source>
@@ -2525,6 +2893,225 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/picture/lanes.py</name>
+    <message>
+      <source>committed</source>
+      <translation>커밋됨</translation>
+    </message>
+    <message>
+      <source>already read</source>
+      <translation>이미 읽음</translation>
+    </message>
+    <message>
+      <source>not replicated yet</source>
+      <translation>아직 복제되지 않음</translation>
+    </message>
+    <message>
+      <source>as last reported</source>
+      <translation>마지막으로 보고된 상태</translation>
+    </message>
+    <message>
+      <source>replaced by a newer record</source>
+      <translation>더 새로운 레코드로 대체됨</translation>
+    </message>
+    <message>
+      <source>aborted transaction</source>
+      <translation>중단된 트랜잭션</translation>
+    </message>
+    <message>
+      <source>open transaction</source>
+      <translation>열린 트랜잭션</translation>
+    </message>
+    <message>
+      <source>written twice</source>
+      <translation>두 번 기록됨</translation>
+    </message>
+    <message>
+      <source>removed by compaction</source>
+      <translation>컴팩션으로 제거됨</translation>
+    </message>
+    <message>
+      <source>before the log start</source>
+      <translation>로그 시작 이전</translation>
+    </message>
+    <message>
+      <source>not in the leader's log</source>
+      <translation>리더의 로그에 없음</translation>
+    </message>
+    <message>
+      <source>acknowledged, but lost</source>
+      <translation>확인 응답 후 유실됨</translation>
+    </message>
+    <message>
+      <source>{first} to {last}</source>
+      <translation>{first}~{last}</translation>
+    </message>
+    <message>
+      <source>active segment from {offset} · {size}</source>
+      <translation>{offset}부터 활성 세그먼트 · {size}</translation>
+    </message>
+    <message>
+      <source>segment from {offset} · {size}</source>
+      <translation>{offset}부터 세그먼트 · {size}</translation>
+    </message>
+    <message>
+      <source>commit</source>
+      <comment>marker</comment>
+      <translation>커밋</translation>
+    </message>
+    <message>
+      <source>abort</source>
+      <comment>marker</comment>
+      <translation>중단</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/picture/records.py</name>
+    <message numerus="yes">
+      <source>{n} older segments, drawn without their details</source>
+      <translation>
+        <numerusform>이전 세그먼트 {n}개는 세부 정보 없이 표시됨</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>open transaction {name}</source>
+      <translation>열린 트랜잭션 {name}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records were written twice</source>
+      <translation>
+        <numerusform>레코드 {n}개가 두 번 기록됨</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>diverges: {n} records will be truncated</source>
+      <translation>
+        <numerusform>리더와 갈라짐: 레코드 {n}개가 잘릴 예정</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records were truncated at {time}</source>
+      <translation>
+        <numerusform>{time}에 레코드 {n}개가 잘림</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} acknowledged records that the leader lacks</source>
+      <translation>
+        <numerusform>확인 응답했지만 리더에 없는 레코드 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} acknowledged records were lost</source>
+      <translation>
+        <numerusform>확인 응답한 레코드 {n}개가 유실됨</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>truncated at {time}</source>
+      <translation>{time}에 잘림</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/picture/scenes.py</name>
+    <message>
+      <source>Broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>cut off, still leads</source>
+      <translation>단절됨, 아직 리더로 동작</translation>
+    </message>
+    <message>
+      <source>not answering</source>
+      <translation>응답 없음</translation>
+    </message>
+    <message>
+      <source>leader, epoch {epoch}</source>
+      <translation>리더, 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>{count} behind</source>
+      <translation>{count} 뒤처짐</translation>
+    </message>
+    <message>
+      <source>being added</source>
+      <translation>추가 중</translation>
+    </message>
+    <message>
+      <source>being removed</source>
+      <translation>제거 중</translation>
+    </message>
+    <message>
+      <source>eligible to lead</source>
+      <translation>리더 자격 있음</translation>
+    </message>
+    <message>
+      <source>last leader</source>
+      <translation>마지막 리더</translation>
+    </message>
+    <message>
+      <source>log end {offset}</source>
+      <translation>로그 끝 {offset}</translation>
+    </message>
+    <message>
+      <source>leader {leader} · in sync {ids}</source>
+      <translation>리더 {leader} · 동기화됨 {ids}</translation>
+    </message>
+    <message>
+      <source>{group} reads next: {offset}</source>
+      <translation>{group} 다음 읽기: {offset}</translation>
+    </message>
+    <message>
+      <source>high watermark {offset}</source>
+      <translation>하이 워터마크 {offset}</translation>
+    </message>
+    <message>
+      <source>last stable offset {offset}</source>
+      <translation>마지막 안정 오프셋 {offset}</translation>
+    </message>
+    <message>
+      <source>log start {offset}</source>
+      <translation>로그 시작 {offset}</translation>
+    </message>
+    <message>
+      <source>not answering: {ids}</source>
+      <translation>응답 없음: {ids}</translation>
+    </message>
+    <message>
+      <source>eligible to lead {brokers}</source>
+      <translation>리더 후보 {brokers}</translation>
+    </message>
+    <message>
+      <source>last leader {ids}</source>
+      <translation>마지막 리더 {ids}</translation>
+    </message>
+    <message>
+      <source>moving: {ids}</source>
+      <translation>이동 중: {ids}</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>broker {id} {role} at {offset}</source>
+      <translation>브로커 {id} {role}, 위치 {offset}</translation>
+    </message>
+    <message>
+      <source>leader {id} · epoch {epoch}</source>
+      <translation>리더 {id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>in sync {brokers}</source>
+      <translation>동기화됨 {brokers}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/progress.py</name>
     <message numerus="yes">
       <source>{done} of {n} logs opened</source>
@@ -2802,14 +3389,6 @@
       <translation>{source} {sign} {target} 차단됨</translation>
     </message>
     <message>
-      <source>{source} is cut off from {others}</source>
-      <translation>{source}과(와) {others} 사이 차단됨</translation>
-    </message>
-    <message>
-      <source>{others} receive nothing from {source}</source>
-      <translation>{others}이(가) {source}(으)로부터 수신하지 못함</translation>
-    </message>
-    <message>
       <source>{source} cut off</source>
       <translation>{source} 차단됨</translation>
     </message>
@@ -3049,6 +3628,29 @@
     <message>
       <source>Killing the remaining nodes</source>
       <translation>남은 노드 강제 종료 중</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/context.py</name>
+    <message>
+      <source>A recording does not have this: only a running cluster can be asked for it.</source>
+      <translation>녹화에는 이 정보가 없습니다. 실행 중인 클러스터에서만 조회할 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>This is asked of the running cluster, so it shows the present and not {time}.</source>
+      <translation>실행 중인 클러스터에서 조회하므로 {time} 시점이 아닌 현재를 표시합니다.</translation>
+    </message>
+    <message>
+      <source>A recording has no cluster that could carry out a command.</source>
+      <translation>녹화에는 명령을 실행할 클러스터가 없습니다.</translation>
+    </message>
+    <message>
+      <source>Commands are off while the window shows the past. Go back to live first.</source>
+      <translation>과거를 표시하는 동안에는 명령을 사용할 수 없습니다. 먼저 실시간으로 돌아가세요.</translation>
+    </message>
+    <message>
+      <source>{time} is not in the recording.</source>
+      <translation>{time} 시점은 녹화에 없습니다.</translation>
     </message>
   </context>
   <context>
@@ -3350,6 +3952,86 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/ledger_focus.py</name>
+    <message>
+      <source>The latest of them: {cause}</source>
+      <translation>가장 최근: {cause}</translation>
+    </message>
+    <message>
+      <source>enable.idempotence=true prevents this.</source>
+      <translation>enable.idempotence=true로 막을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>There may be more.</source>
+      <translation>더 있을 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Dismiss</source>
+      <translation>닫기</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>Show them</source>
+      <translation>보기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/log_cells.py</name>
+    <message>
+      <source>Only the running cluster has keys and values, and only those of the present.</source>
+      <translation>키와 값은 실행 중인 클러스터에만 있으며, 현재 시점의 것만 읽을 수 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/log_panel.py</name>
+    <message>
+      <source>Zoom out</source>
+      <translation>축소</translation>
+    </message>
+    <message>
+      <source>Zoom in</source>
+      <translation>확대</translation>
+    </message>
+    <message>
+      <source>Whole log</source>
+      <translation>전체 로그</translation>
+    </message>
+    <message>
+      <source>Offsets from the beginning of the log</source>
+      <translation>로그 처음부터의 오프셋</translation>
+    </message>
+    <message>
+      <source>Follow the end</source>
+      <translation>끝 따라가기</translation>
+    </message>
+    <message>
+      <source>Keeps the newest records in sight</source>
+      <translation>최신 레코드가 계속 보이게 합니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/log_record.py</name>
+    <message>
+      <source>Show bytes</source>
+      <translation>바이트 보기</translation>
+    </message>
+    <message>
+      <source>Show in Records</source>
+      <translation>레코드 탭에서 보기</translation>
+    </message>
+    <message>
+      <source>Facts</source>
+      <translation>정보</translation>
+    </message>
+    <message>
+      <source>Offset {offset}</source>
+      <translation>오프셋 {offset}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/manual.py</name>
     <message>
       <source>KafkaLab manual</source>
@@ -3536,6 +4218,78 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/shell/past.py</name>
+    <message>
+      <source>Nothing is recorded yet.</source>
+      <translation>아직 녹화된 내용이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The window shows the present.</source>
+      <translation>현재를 표시하고 있습니다.</translation>
+    </message>
+    <message>
+      <source>Time</source>
+      <comment>moving through it</comment>
+      <translation>시간 이동</translation>
+    </message>
+    <message>
+      <source>Pause or play</source>
+      <translation>일시 정지 또는 재생</translation>
+    </message>
+    <message>
+      <source>Pause the picture</source>
+      <translation>화면 일시 정지</translation>
+    </message>
+    <message>
+      <source>Play</source>
+      <translation>재생</translation>
+    </message>
+    <message>
+      <source>The cluster runs on.</source>
+      <translation>클러스터는 계속 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>Previous event</source>
+      <translation>이전 이벤트</translation>
+    </message>
+    <message>
+      <source>Next event</source>
+      <translation>다음 이벤트</translation>
+    </message>
+    <message>
+      <source>Back to live</source>
+      <translation>실시간으로 돌아가기</translation>
+    </message>
+    <message>
+      <source>Go to the end</source>
+      <translation>끝으로 이동</translation>
+    </message>
+    <message>
+      <source>Play slower</source>
+      <translation>느리게 재생</translation>
+    </message>
+    <message>
+      <source>Play faster</source>
+      <translation>빠르게 재생</translation>
+    </message>
+    <message>
+      <source>Speed {speed}</source>
+      <translation>속도 {speed}</translation>
+    </message>
+    <message>
+      <source>The past</source>
+      <translation>과거</translation>
+    </message>
+    <message>
+      <source>Recording</source>
+      <translation>녹화</translation>
+    </message>
+    <message>
+      <source>{ago}. The cluster runs on, and commands are off.</source>
+      <translation>{ago}. 클러스터는 계속 실행되며 명령은 사용할 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/shell/preferences.py</name>
     <message>
       <source>Action</source>
@@ -3591,6 +4345,10 @@
       <translation>모양</translation>
     </message>
     <message>
+      <source>Recording</source>
+      <translation>녹화</translation>
+    </message>
+    <message>
       <source>Restore defaults</source>
       <translation>기본값 복원</translation>
     </message>
@@ -3617,6 +4375,60 @@
     <message>
       <source>Saved in</source>
       <translation>저장 위치</translation>
+    </message>
+    <message>
+      <source>Minutes to keep</source>
+      <translation>보관 시간(분)</translation>
+    </message>
+    <message>
+      <source>Memory in MB</source>
+      <translation>메모리(MB)</translation>
+    </message>
+    <message>
+      <source>The window records all the time, and forgets the oldest moments at either bound. Requests have a bound of their own.</source>
+      <translation>창은 항상 녹화하며, 어느 한도에든 이르면 가장 오래된 시점부터 지웁니다. 요청에는 별도의 한도가 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/record_bytes.py</name>
+    <message>
+      <source>Offset {offset} of {partition} on {node}</source>
+      <translation>{node}에 있는 {partition}의 오프셋 {offset}</translation>
+    </message>
+    <message>
+      <source>Reading…</source>
+      <translation>읽는 중…</translation>
+    </message>
+    <message>
+      <source>Fields</source>
+      <translation>필드</translation>
+    </message>
+    <message>
+      <source>Bytes</source>
+      <translation>바이트</translation>
+    </message>
+    <message>
+      <source>The batch begins at byte {position} of {path}</source>
+      <translation>배치는 {path}의 바이트 {position}에서 시작합니다</translation>
+    </message>
+    <message>
+      <source>It has no record at this offset.</source>
+      <translation>이 배치에는 해당 오프셋의 레코드가 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/shell/scrubber.py</name>
+    <message>
+      <source>Recorded time</source>
+      <translation>녹화된 시간</translation>
+    </message>
+    <message>
+      <source>The arrow keys move by a second, with Shift by a tenth. Space plays and pauses.</source>
+      <translation>화살표 키로 1초씩, Shift와 함께 누르면 0.1초씩 이동합니다. Space로 재생하고 일시 정지합니다.</translation>
+    </message>
+    <message>
+      <source>Click or drag to show the cluster as it was.</source>
+      <translation>클릭하거나 드래그하면 당시의 클러스터를 표시합니다.</translation>
     </message>
   </context>
   <context>
@@ -3679,6 +4491,22 @@
       <source>Timeline</source>
       <translation>타임라인</translation>
     </message>
+    <message>
+      <source>Speed of playing</source>
+      <translation>재생 속도</translation>
+    </message>
+    <message>
+      <source>Live</source>
+      <translation>실시간</translation>
+    </message>
+    <message>
+      <source>Back to live</source>
+      <translation>실시간으로 돌아가기</translation>
+    </message>
+    <message>
+      <source>The window shows the present.</source>
+      <translation>현재를 표시하고 있습니다.</translation>
+    </message>
     <message numerus="yes">
       <source>{n} events dropped</source>
       <translation>
@@ -3709,6 +4537,14 @@
       <translation>최신 행 따라가기</translation>
     </message>
     <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>The recorded facts that led to the selected row, or to the newest</source>
+      <translation>선택한 행 또는 최신 행에 이르게 된 기록된 사실</translation>
+    </message>
+    <message>
       <source>Events appear here with their causes: elections, fencing, rebalances, kills.</source>
       <translation>선출, 펜싱, 리밸런스, 강제 종료 같은 이벤트가 원인과 함께 여기에 표시됩니다.</translation>
     </message>
@@ -3723,6 +4559,10 @@
     <message>
       <source>Go to {thing}</source>
       <translation>이동: {thing}</translation>
+    </message>
+    <message>
+      <source>Show this moment</source>
+      <translation>이 시점 표시</translation>
     </message>
     <message>
       <source>Show only {thing}</source>
@@ -4060,6 +4900,86 @@
     <message>
       <source>Bytes</source>
       <translation>바이트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/log_picture/drawing.py</name>
+    <message>
+      <source>no records</source>
+      <translation>레코드 없음</translation>
+    </message>
+    <message>
+      <source>offset</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>from {offset}</source>
+      <translation>{offset}부터</translation>
+    </message>
+    <message>
+      <source>a segment begins</source>
+      <translation>세그먼트 시작</translation>
+    </message>
+    <message>
+      <source>a segment begins; zoom in for the narrow ones</source>
+      <translation>세그먼트 시작 (좁은 세그먼트는 확대하면 보임)</translation>
+    </message>
+    <message>
+      <source>leader epoch {epoch}</source>
+      <translation>리더 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>epoch {epoch}</source>
+      <translation>에포크 {epoch}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/log_picture/overview.py</name>
+    <message>
+      <source>The whole log</source>
+      <translation>전체 로그</translation>
+    </message>
+    <message>
+      <source>The whole log with its segments. Click or drag to move the picture.</source>
+      <translation>전체 로그와 세그먼트입니다. 클릭하거나 끌어서 그림을 이동하세요.</translation>
+    </message>
+    <message>
+      <source>active segment</source>
+      <translation>활성 세그먼트</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/log_picture/view.py</name>
+    <message>
+      <source>Picture of the log</source>
+      <translation>로그 그림</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>offset {offset}</source>
+      <translation>오프셋 {offset}</translation>
+    </message>
+    <message>
+      <source>the next record of its key is at offset {offset}</source>
+      <translation>같은 키의 다음 레코드는 오프셋 {offset}에 있음</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/widgets/message_tree.py</name>
+    <message>
+      <source>Copy value</source>
+      <translation>값 복사</translation>
     </message>
   </context>
   <context>
