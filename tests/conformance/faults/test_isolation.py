@@ -172,7 +172,8 @@ def test_late_lossy_and_slow_links_cost_time_and_nothing_else() -> None:
 
 
 def test_a_clock_that_jumps_fences_nobody_and_elects_nobody() -> None:
-    with Lab() as lab:
+    # Far shorter than the jumps, and longer than a busy machine holds up a node.
+    with Lab(config={"controller.quorum.fetch.timeout.ms": 20_000, "broker.session.timeout.ms": 20_000}) as lab:
         lab.create_topic(
             "orders", partitions=3, replication_factor=3, config={"min.insync.replicas": 2, "message.timestamp.type": "LogAppendTime"}
         )

@@ -16,6 +16,7 @@ from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.engine.telemetry.levels import ClosedConnectionLevel, ConnectionLevel
 from kafkalab.engine.telemetry.requests import CONNECTION_CLOSED, ERRORS_KEPT_MAX
 from tests.support.clients.raw_client import RawClient, exchange
+from tests.support.clusters.retention import LATE_RETENTION
 from tests.support.waiting import wait_for
 
 Request = tuple[ApiKey, int, Mapping[str, Any]]
@@ -23,7 +24,7 @@ Request = tuple[ApiKey, int, Mapping[str, Any]]
 
 @pytest.fixture(scope="module")
 def small_lab() -> Iterator[Lab]:
-    with Lab(brokers=1, controllers=1, port=0, config={"offsets.topic.num.partitions": 1}) as lab:
+    with Lab(brokers=1, controllers=1, port=0, config={"offsets.topic.num.partitions": 1, **LATE_RETENTION}) as lab:
         lab.create_topic("small", partitions=1, config={"max.message.bytes": 500})
         with RawClient(lab.bootstrap_servers) as client:
             wait_for(lambda: not client.ask(*produce(1)).responses[0].partition_responses[0].error_code, "a leader")

@@ -41,7 +41,7 @@ class Context:
 def handled(acks: int, *outcomes: Errors) -> Context:
     """Handle a request with one batch for each result."""
 
-    def append(entries: list[Any], _acks: int, _timeout: int, respond: Callable[[list[ProduceResult]], None], _client_id: str) -> None:
+    def append(entries: list[Any], _acks: int, _timeout: int, respond: Callable[[list[ProduceResult]], None], *_rest: object) -> None:
         respond([ProduceResult(error) for error in outcomes])
 
     body = {
