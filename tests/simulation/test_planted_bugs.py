@@ -48,6 +48,7 @@ def _case(bug: PlantedBug) -> Any:
 
 
 @pytest.mark.parametrize("bug", [_case(bug) for bug in ALL_BUGS])
+@pytest.mark.thorough
 def test_planted_bug_is_found(bug: PlantedBug) -> None:
     for seed in chain([bug.seed], range(1, SEEDS_MAX + 1)):
         with planted(bug):

@@ -31,6 +31,7 @@ WIDE = RunSettings(minutes=0.5, is_wide=True)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.thorough
 def test_runs_succeed(seed: int) -> None:
     outcomes = run_seed(seed, SETTINGS)
     assert outcomes.is_right, f"kafkalab simulate --narrow --seed {seed} --minutes {SETTINGS.minutes}: {outcomes.detail}"
@@ -38,6 +39,7 @@ def test_runs_succeed(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", WIDE_SEEDS)
+@pytest.mark.thorough
 def test_wide_runs_succeed(seed: int) -> None:
     outcomes = run_seed(seed, WIDE)
     assert outcomes.is_right, f"kafkalab simulate --seed {seed} --minutes {WIDE.minutes}: {outcomes.detail}"

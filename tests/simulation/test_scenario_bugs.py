@@ -57,6 +57,7 @@ def unwatched(scenario_id: str) -> Verdict:
         ("R25", "ack before replication", "that the new one has assigned"),
     ],
 )
+@pytest.mark.thorough
 def test_the_script_finds_the_bug(scenario_id: str, bug: str, said: str) -> None:
     with planted(next(one for one in (*BUGS, *TRANSACTION_BUGS, *GROUP_BUGS) if one.name == bug)):
         verdict = unwatched(scenario_id)

@@ -17,6 +17,7 @@ STAYS_ENGLISH = re.compile(r"kafka(?:lab |-).*|\{\{.*\}\}|topic:payments .*|(?:P
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
+@pytest.mark.thorough
 def test_no_view_or_dialog_shows_an_english_phrase(korean, tmp_path):
     with painted_texts() as painted, Lab(brokers=2, controllers=1, port=0) as lab, open_window(lab, tmp_path) as live:
         lab.create_topic("orders", partitions=2)

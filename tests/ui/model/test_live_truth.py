@@ -110,6 +110,7 @@ def _has_compared_all(judge: Judge) -> bool:
 
 @pytest.mark.timeout(SECONDS + 180)
 @pytest.mark.expects_warnings
+@pytest.mark.thorough
 def test_what_the_screen_says_is_so() -> None:
     rng = Random(SEED)
     with Lab(brokers=3, config=CONFIG) as lab:

@@ -166,6 +166,7 @@ def test_a_node_that_apache_kafka_left_is_shown_as_it_is_and_not_written_to(
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="this system has no SIGKILL")
 @pytest.mark.expects_warnings
+@pytest.mark.thorough
 def test_a_cluster_whose_process_dies_can_be_started_again(qtbot: QtBot, tmp_path: Path) -> None:
     """The window stays open, says what happened, and its button starts the cluster again."""
     seen: dict[str, object] = {}

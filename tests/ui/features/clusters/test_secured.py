@@ -49,6 +49,7 @@ def _a_wrong_password_is_shown(user: User) -> Steps:
     yield lambda: any(row.headline == "till: wrong password" for row in user.session.cluster.timeline)
 
 
+@pytest.mark.thorough
 def test_views_traffic_and_programs_work(qtbot: QtBot, tmp_path: Path) -> None:
     def script(user: User) -> Steps:
         yield user.sees("own")

@@ -102,6 +102,7 @@ def test_the_stub_is_up_to_date() -> None:
 
 
 @pytest.mark.timeout(600)
+@pytest.mark.thorough
 def test_mypy_finds_wrong_fields(tmp_path: Path) -> None:
     said = python("-m", "mypy", "--strict", "--config-file=", f"--cache-dir={tmp_path}", "-c", CHECKED)
     found = {int(number) for number in re.findall(r"^<string>:(\d+): error", said, re.MULTILINE)}
