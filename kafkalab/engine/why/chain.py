@@ -32,6 +32,11 @@ class Step:
     thing: Thing = _NOTHING
     event: Event | None = None
     is_missing: bool = False
+    reason: str = ""
+    """The detail without which the headline explains little. A chain in one line has no other details."""
+
+    def __str__(self) -> str:
+        return f"({self.headline})" if self.is_missing else " · ".join(filter(None, (self.headline, self.reason)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,4 +46,4 @@ class Chain:
     steps: tuple[Step, ...]
 
     def __str__(self) -> str:
-        return " → ".join(f"({step.headline})" if step.is_missing else step.headline for step in self.steps)
+        return " → ".join(map(str, self.steps))

@@ -45,11 +45,11 @@ class _Facts:
         self._node = tracer.say.node(entry.step.node_id)
         self._last_ms = max(entry.last_ms, entry.step.at_ms)
 
-    def _own(self, headline: str, *details: str, step: LedgerStep | None = None) -> None:
+    def _own(self, headline: str, *details: str, step: LedgerStep | None = None, reason: str = "") -> None:
         """Add the step that has the entry's offsets."""
         entry = self._entry
         place = f"{entry.topic}-{entry.partition} @ {offsets_words(entry, self._say)}"
-        self._add(step or entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset))
+        self._add(step or entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset), reason=reason)
 
     def _other(self, headline: str, *details: str) -> None:
         entry = self._entry
@@ -57,9 +57,9 @@ class _Facts:
             place = f"{entry.topic}-{entry.partition} @ {self._say.number(entry.other.offset)}"
             self._add(entry.other, headline, place, *details, offsets=range(entry.other.offset, entry.other.offset + 1))
 
-    def _add(self, step: LedgerStep, headline: str, *details: str, offsets: range) -> None:
+    def _add(self, step: LedgerStep, headline: str, *details: str, offsets: range, reason: str = "") -> None:
         thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
-        self._tracer.add(Step(step.at_ms, headline, tuple(filter(None, details)), thing))
+        self._tracer.add(Step(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason))
 
     # --- producers ---------------------------------------------------------------------------------
 
@@ -144,7 +144,7 @@ class _Facts:
             node=self._node,
             client=self._client,
         )
-        self._own(headline, say.tr("with acks=0 the producer asks for no answer") if entry.cause == "acks_0" else "")
+        self._own(headline, reason=say.tr("with acks=0 the producer asks for no answer") if entry.cause == "acks_0" else "")
         if entry.cause != "acks_0":
             self._failure(entry.step)
 
@@ -157,7 +157,7 @@ class _Facts:
             client=self._client,
             node=self._node,
         )
-        self._own(headline, "" if entry.is_idempotent else say.tr("the producer is not idempotent"))
+        self._own(headline, reason="" if entry.is_idempotent else say.tr("the producer is not idempotent"))
 
     def _failure(self, attempt: LedgerStep) -> None:
         """Add what became of the answer to an attempt, and why."""
@@ -211,7 +211,7 @@ class _Facts:
                 tracer.missing(entry.step.at_ms, say.tr("No rebalance or reset was recorded between the two fetches."))
         headline = say.trn("{client} fetched {n} record again", "{client} fetched {n} records again", entry.records, client=self._client)
         is_new = entry.cause == "new_consumer"
-        self._own(headline, say.tr("it began at the committed offset") if is_new else say.tr("it changed its position"))
+        self._own(headline, reason=say.tr("it began at the committed offset") if is_new else say.tr("it changed its position"))
 
     def skipped(self) -> None:
         say, entry = self._say, self._entry
@@ -219,12 +219,28 @@ class _Facts:
         if entry.cause == "deleted":
             trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
             text = say.tr("the log's start passed them")
+        elif entry.start_offset < entry.other.offset and self._tracer.trace(self._loss()):
+            text = say.tr("they have the offsets of lost records that the group had fetched")
         else:
             self._reset()
             text = say.tr("an offset beyond them was committed") if entry.cause == "commit" else say.tr("it changed its position")
-        self._own(
-            say.trn("{group} was never given {n} record", "{group} was never given {n} records", entry.records, group=entry.group), text
-        )
+        headline = say.trn("{group} was never given {n} record", "{group} was never given {n} records", entry.records, group=entry.group)
+        # The ledger may stamp a deletion or a reset before its event does.
+        at_ms = max([entry.step.at_ms, *(step.at_ms for step in self._tracer.chain().steps)])
+        self._own(headline, step=entry.step._replace(at_ms=at_ms), reason=text)
+
+    def _loss(self) -> ev.PartitionChanged | None:
+        """The first election after the group's last fetch, or the first unclean one: it took back offsets that the group had.
+
+        The entry's step may be older than it: the commit that has since come to lie beyond the log's end.
+        """
+        entry = self._entry
+        elections = [
+            one
+            for one in reversed(self._tracer.changes(entry.topic, entry.partition))
+            if one.at_ms >= entry.other.at_ms and one.new_leader not in (one.old_leader, -1)
+        ]
+        return min(elections, key=lambda one: one.election != "unclean", default=None)
 
     def _last_fetch(self) -> None:
         say, entry = self._say, self._entry
@@ -237,6 +253,7 @@ class _Facts:
         def moves_partition(reset: ev.OffsetsReset) -> bool:
             return reset.group_id == entry.group and any(move[:2] == (entry.topic, entry.partition) for move in reset.moves)
 
-        return self._tracer.trace(
-            *self._history.find(ev.OffsetsReset, entry.other.at_ms, entry.step.at_ms + ONE_COMMIT_MS, moves_partition)[-1:]
-        )
+        # A reset that is itself the step may be stamped after it. A fetch comes after its reset, and a later one is no cause.
+        until_ms = entry.step.at_ms + (ONE_COMMIT_MS if entry.cause == "commit" else 0)
+        resets = self._history.find(ev.OffsetsReset, entry.other.at_ms, until_ms, moves_partition)
+        return self._tracer.trace(min(resets, key=lambda one: abs(one.at_ms - entry.step.at_ms), default=None))

@@ -85,7 +85,9 @@ class Tracer:
 
     def _add_event(self, event: ev.Event) -> None:
         words = words_of(event, self.say)
-        self._steps.append((min(event.at_ms, self._effect_ms), Step(event.at_ms, words.headline, words.details, _thing_of(event), event)))
+        reason = ", ".join(words.details) if _needs_details(event) else ""
+        step = Step(event.at_ms, words.headline, words.details, _thing_of(event), event, reason=reason)
+        self._steps.append((min(event.at_ms, self._effect_ms), step))
 
     def _trace_causes(self, event: ev.Event) -> None:
         history = self.history
@@ -268,6 +270,12 @@ def _name_in(event: RebalanceStepped, member_id: str) -> str:
 def _command_of(step: Step) -> object:
     event = step.event
     return (event.source, event.both_ways) if isinstance(event, ev.LinkCut) else id(step)
+
+
+def _needs_details(event: ev.Event) -> bool:
+    """Whether an event's headline leaves its reason out, such as the power loss that was a kill."""
+    is_unclean = isinstance(event, ev.PartitionChanged) and event.election == "unclean"
+    return is_unclean or isinstance(event, ev.NodeKilled | ev.NodeCrashed | ev.SegmentsDeleted | ev.SettingsChanged)
 
 
 def _thing_of(event: ev.Event) -> Thing:

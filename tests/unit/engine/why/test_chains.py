@@ -65,6 +65,11 @@ class Story:
             RuleHit, at_s, 1, applied=AppliedRule(1, "drop_response"), hits=1, api="Produce", client_id=client_id, subject="", held_id=0
         )
 
+    def line(self, entry: LedgerEntry) -> str:
+        tracer = Tracer(self.history, Voice())
+        trace_entry(tracer, entry)
+        return str(tracer.chain())
+
     def why(self, what: object) -> list[str]:
         tracer = Tracer(self.history, Voice())
         if isinstance(what, LedgerEntry):
@@ -211,6 +216,43 @@ def test_skipped_records_name_the_reset_or_the_deletion(story: Story) -> None:
     story.add(ev.SegmentsDeleted, 8, 1, topic="orders", partition=0, count=1, size_bytes=1, log_start_offset=9, cause="retention.ms")
     assert story.why(entry) == ["offsets of group billing reset", "billing was never given 7 records"]
     assert story.why(entry._replace(cause="deleted"))[0] == "orders-0 on node 1: 1 old segment deleted, log start 9"
+
+
+def test_a_later_reset_does_not_take_the_place_of_the_cause(story: Story) -> None:
+    fetches = LedgerStep(9e3, 1, 0, 2, "a"), LedgerStep(4e3, 1, 0, 7, "a")
+    again = LedgerEntry("fetched_again", "orders", 0, 2, 7, 5, "new_consumer", *fetches, group="billing")
+    story.add(ev.OffsetsReset, 6, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 7, 2),))
+    story.add(ev.OffsetsReset, 9.1, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 7, 20),))
+    assert story.why(again)[1:] == ["offsets of group billing reset", "a fetched 5 records again"]
+
+
+def test_records_are_skipped_after_their_cause_whatever_the_stamps_say(story: Story) -> None:
+    entry = LedgerEntry("skipped", "orders", 0, 2, 9, 7, "deleted", LedgerStep(9e3, 1), group="billing")
+    story.add(ev.SettingsChanged, 8, kind="topic", name="orders", changes=(ev.SettingChange("retention.ms", "1"),))
+    story.add(ev.SegmentsDeleted, 9.001, 1, topic="orders", partition=0, count=1, size_bytes=9, log_start_offset=9, cause="retention.ms")
+    assert story.line(entry).split(" → ") == [
+        "settings of topic orders changed · retention.ms=1",
+        "orders-0 on node 1: 1 old segment deleted, log start 9 · retention.ms, 9 bytes",
+        "billing was never given 7 records · the log's start passed them",
+    ]
+
+
+def test_records_at_the_offsets_of_lost_ones_are_skipped_because_of_the_election(story: Story) -> None:
+    fetches = LedgerStep(30e3, 2, 1, 10, "a"), LedgerStep(4e3, 1, 0, 10, "a")
+    entry = LedgerEntry("skipped", "orders", 0, 5, 10, 5, "seek", *fetches, group="billing")
+    story.failover()
+    assert story.why(entry)[-2:] == [ELECTED, "billing was never given 5 records"]
+    assert story.line(entry).endswith("the offsets of lost records that the group had fetched")
+    assert story.why(entry._replace(cause="commit", step=LedgerStep(5e3, 1, -1, 10, "a"))) == story.why(entry)
+    sought = story.line(entry._replace(start_offset=10, end_offset=15))
+    assert ELECTED not in sought and sought.endswith("it changed its position")
+
+
+def test_a_chain_in_one_line_has_the_details_that_explain(story: Story) -> None:
+    story.add(ev.NodeKilled, 13, 1, cause="power loss")
+    story.add(ev.NodeStarted, 15, 1, role="broker", address="", pid=0)
+    assert "→ node 1 killed · by power loss →" in story.line(LOSS._replace(cause="not_on_disk", other=LedgerStep(20e3, 1, 2, 8)))
+    assert "acks=0" in story.line(LOSS._replace(kind="in_doubt", cause="acks_0"))
 
 
 def test_a_rebalance_without_end_keeps_a_short_chain(story: Story) -> None:
