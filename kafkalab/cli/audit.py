@@ -14,7 +14,7 @@ import typer
 
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, takes_cluster_options
 from kafkalab.cli.exec import EXIT_CANNOT_RUN, EXIT_NO_CLUSTER, Command, Variables, cannot_run, fail, prepare
-from kafkalab.cli.recording import RecordContents, RecordFile, with_recording
+from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file, with_recording
 
 if TYPE_CHECKING:
     from kafkalab.testing.audit.faults import Fault
@@ -73,6 +73,12 @@ def audit(
         faults, feeds = faults_named(fault or ()), [parse_feed(text) for text in feed or ()]
     except ValueError as e:
         fail("audit", str(e), EXIT_USAGE)
+    if record is not None:
+        from kafkalab.engine.recording.file import path_of_part
+        from kafkalab.testing.audit.verdicts import NO_FAULT
+
+        for name in (NO_FAULT, *(one.name for one in faults)):
+            check_record_file("audit", path_of_part(record, name))
     files = {path: form for path, form in ((json, as_json), (junit, as_junit)) if path is not None}
     for path in files.keys() - {STANDARD_OUTPUT}:
         _check_replaceable(path)

@@ -7,7 +7,9 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, Self
 
+from kafkalab.engine.cluster.arguments import check_types
 from kafkalab.engine.cluster.commands import setting_text
+from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.host import READY_TIMEOUT_S, ClusterHost, LocalCluster
 from kafkalab.engine.cluster.options import ClusterOptions, Isolation, RecordOptions
 from kafkalab.engine.common.texts import translatable
@@ -67,6 +69,8 @@ class Lab(LocalCluster):
         record: str | os.PathLike[str] | None = None,
         record_contents: bool = True,
     ) -> None:
+        check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir)
+        check_types(HostError, bool, record_contents=record_contents)
         super().__init__(
             ClusterOptions(
                 brokers=brokers,

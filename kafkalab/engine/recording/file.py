@@ -7,6 +7,7 @@ import os
 import re
 import shlex
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
@@ -42,6 +43,33 @@ REQUESTS_BYTES_MAX: Final = 4 * REQUESTS_BYTES
 FIRST_LINE: Final = b"KafkaLab recording, format %d\n" % FORMAT
 _ANY_FIRST_LINE: Final = re.compile(rb"KafkaLab recording, format (\d{1,9})\n")
 _FIRST_LINE_BYTES_MAX: Final = 64
+
+
+if sys.platform == "win32":
+    # Windows itself refuses to replace a file that is open.
+
+    def mark_as_written(file: IO[bytes], *, is_written: bool = True) -> None:
+        """Keep other writers from replacing a file until it is closed, or allow it again."""
+
+    def _is_being_written(path: Path) -> bool:
+        return False
+
+else:
+    import fcntl
+
+    def mark_as_written(file: IO[bytes], *, is_written: bool = True) -> None:
+        """Keep other writers from replacing a file until it is closed, or allow it again."""
+        # Some file systems have no locks.
+        with suppress(OSError):
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB if is_written else fcntl.LOCK_UN)
+
+    def _is_being_written(path: Path) -> bool:
+        try:
+            with path.open("rb") as file:
+                fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except OSError as e:
+            return isinstance(e, BlockingIOError)
+        return False
 
 
 class RecordingError(Exception):
@@ -99,11 +127,13 @@ def save_recording(path: Path, recording: Recording, requests: RingUpdate | None
 def check_writable(path: Path) -> None:
     """Make the folder of a recording, and try whether a file can be made in it.
 
-    :raises RecordingError: when not, or when something other than a recording or an empty file is at the path.
+    :raises RecordingError: when not, or when something other than an ended recording or an empty file is at the path.
     """
     with explained_writing(path):
         if path.exists() and not (path.is_file() and (path.stat().st_size == 0 or is_recording(path))):
             raise RecordingError(translatable("{path} exists and is not a recording. Choose another name.").format(path=path))
+        if _is_being_written(path):
+            raise RecordingError(translatable("{path} is the recording of a cluster that runs. Choose another name.").format(path=path))
         if not path.parent.exists():
             path.parent.mkdir(parents=True, exist_ok=True)
         tempfile.TemporaryFile(dir=path.parent).close()

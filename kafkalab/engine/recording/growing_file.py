@@ -10,7 +10,7 @@ from typing import IO, Final
 
 from kafkalab.engine.recording.about import About
 from kafkalab.engine.recording.blocks import Block, BlockKind, make_block, read_blocks, write_block
-from kafkalab.engine.recording.file import FIRST_LINE, about_block, explained_writing, new_file, storable, write_requests
+from kafkalab.engine.recording.file import FIRST_LINE, about_block, explained_writing, mark_as_written, new_file, storable, write_requests
 from kafkalab.engine.recording.recording import SIZE_MB, UNPACKED_BYTES_KEPT_MAX
 from kafkalab.engine.recording.requests import REQUESTS_BYTES, StoredRequests, fair_share, rows_in, still_waiting, stored_in
 from kafkalab.engine.telemetry.ring import TOPIC_NAMES_KEPT_MAX, Cursor, RequestRing
@@ -77,6 +77,8 @@ class GrowingFile:
             self._write_requests(StoredRequests(still_waiting(ring.read(self._cursor)), {}, 0))
         with explained_writing(self._path):
             write_block(self._file, make_block(BlockKind.END, b""))
+            # A child that the caller has forked would keep the lock.
+            mark_as_written(self._file, is_written=False)
             self._file.close()
 
     def abandon(self) -> None:
@@ -86,7 +88,9 @@ class GrowingFile:
 
     def _opened(self) -> IO[bytes]:
         with explained_writing(self._path):
-            return self._path.open("a+b")
+            file = self._path.open("a+b")
+        mark_as_written(file)
+        return file
 
     def _share_of(self, block: Block) -> float:
         return max(block.size_bytes / self._bound_bytes, block.unpacked_bytes / UNPACKED_BYTES_KEPT_MAX)
@@ -115,6 +119,7 @@ class GrowingFile:
         is_dropping = self._history_share > history_kept
         topic_names: dict[uuid.UUID, str] = {}
         left_out = 0
+        mark_as_written(self._file, is_written=False)
         # Windows replaces no open file, so the old one is closed first.
         with new_file(self._path, self._about) as shorter, self._file as longer:
             longer.seek(len(FIRST_LINE))

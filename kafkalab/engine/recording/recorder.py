@@ -81,6 +81,8 @@ class Recorder:
 
     def note_failure(self, title: str, detail: str) -> None:
         """Mark the present as the moment at which the recording opens."""
+        # Callers pass exceptions, and command lines may hold half of a surrogate pair. A frame would leave such an event out.
+        title, detail = (str(text).encode(errors="replace").decode() for text in (title, detail))
         with self._guarded():
             self._poll(FailureNoted(at_ms=self._now_ms(), node_id=-1, title=title, detail=detail))
             self._recording.about = replace(self._recording.about, failure_ms=self._recording.end_ms)

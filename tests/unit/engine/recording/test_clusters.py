@@ -67,6 +67,19 @@ def test_a_file_that_is_no_recording_keeps_a_lab_from_starting(path: Path) -> No
     assert path.read_text() == "a thesis"
 
 
+@pytest.mark.parametrize(("name", "value"), [("record", True), ("record_contents", "false"), ("record_contents", 0), ("data_dir", 5)])
+def test_a_lab_refuses_an_option_of_the_wrong_type(name: str, value: object) -> None:
+    with pytest.raises(HostError, match=f"{name} must be of the type"):
+        Lab(**{name: value})
+
+
+def test_an_audit_looks_at_the_files_of_all_its_runs_before_the_first(path: Path) -> None:
+    (last := path.with_stem(f"{path.stem}-rolling-restart")).write_text("a thesis")
+    result = CliRunner().invoke(commands, ["audit", "--record", str(path), "--", sys.executable, "-c", "pass"])
+    assert result.exit_code == 2 and f"{last} exists and is not a recording" in result.output
+    assert list(path.parent.iterdir()) == [last]
+
+
 @pytest.mark.thorough
 @pytest.mark.parametrize("words", [["serve"], ["exec"], ["audit"], ["scenario", "R1"], ["simulate"]])
 def test_commands_refuse_such_a_file_before_they_begin(path: Path, words: list[str]) -> None:

@@ -190,6 +190,24 @@ def test_only_a_recording_or_an_empty_file_is_replaced(path: Path) -> None:
 # --- written as it goes ------------------------------------------------------------------------------
 
 
+def test_a_recording_is_not_replaced_while_it_is_written(path: Path) -> None:
+    first = Recorder(TelemetryHub(), About(title="first"), path)
+    for write in (lambda: GrowingFile(path, About()), lambda: save_recording(path, Recording())):
+        with pytest.raises(RecordingError, match=r"is the recording of a cluster that runs|cannot be written"):
+            write()
+    first.close()
+    assert (open_recording(path).about.title, open_recording(path).warning) == ("first", "")
+    Recorder(TelemetryHub(), About(title="second"), path).close()
+    assert open_recording(path).about.title == "second"
+
+
+def test_a_failure_is_noted_whatever_names_it(path: Path) -> None:
+    recorder = Recorder(TelemetryHub(), About(), path)
+    recorder.note_failure("\udcff.sh", ValueError("too late"))
+    recorder.close()
+    assert [(event.title, event.detail) for event in open_recording(path).events()] == [("?.sh", "too late")]
+
+
 def test_a_file_opens_before_it_is_closed(path: Path) -> None:
     hub, now_ms = TelemetryHub(), START_MS
     recorder = Recorder(hub, About(), path, lambda: now_ms)
