@@ -21,6 +21,7 @@ from kafkalab.engine.telemetry.levels import (
     LevelKey,
     LogsKey,
     NodeKey,
+    OlderSegmentsKey,
     PartitionKey,
     PartitionLevel,
     QuorumKey,
@@ -316,5 +317,5 @@ def _groups(levels: Mapping[LevelKey, Level]) -> dict[str, GroupSnapshot]:
 
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """The levels that a node reports of itself, which are removed when it ends."""
-    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | OutlineKey | ConnectionKey | LogsKey | HeldKey
+    own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | OlderSegmentsKey | OutlineKey | ConnectionKey | LogsKey | HeldKey
     return [key for key in keys if isinstance(key, own) and key.node_id == node_id]

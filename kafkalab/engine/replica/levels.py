@@ -2,29 +2,16 @@
 
 from __future__ import annotations
 
-from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.common.time import Alarm, Clock
 from kafkalab.engine.replica.outlines import ReplicaOutlines
 from kafkalab.engine.replica.record_counts import RecordCounts
-from kafkalab.engine.telemetry.levels import (
-    SEGMENTS_INTERVAL_MS,
-    SEGMENTS_TOLD_MAX,
-    ReplicaKey,
-    ReplicaLevel,
-    RetentionFacts,
-    SegmentFacts,
-    SegmentsKey,
-    SegmentsLevel,
-    until_sample_ms,
-)
+from kafkalab.engine.replica.segment_lists import SegmentLists
+from kafkalab.engine.telemetry.levels import SEGMENTS_INTERVAL_MS, ReplicaKey, ReplicaLevel, until_sample_ms
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
     from kafkalab.engine.log.manager.manager import LogManager
-    from kafkalab.engine.log.partition.log import Log
     from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
@@ -41,6 +28,7 @@ class ReplicaLevels:
         self._segments_changed: dict[HostedPartition, None] = {}
         self._segments_timer = Alarm(clock)
         self._counts = RecordCounts()
+        self._segments = SegmentLists(node_id, sink)
         self.outlines = ReplicaOutlines(node_id, sink, logs)
 
     def mark(self, partition: HostedPartition) -> None:
@@ -85,10 +73,9 @@ class ReplicaLevels:
         changed, self._segments_changed = self._segments_changed, {}
         self._counts.begin_sample()
         for partition in changed:
-            topic, index = partition.topic_partition
             log = partition.log
             empty = self._counts.empty_offsets(log)
-            self._sink.level(SegmentsKey(self._node_id, topic, index), segments_level(log, empty))
+            self._segments.tell(log, empty)
             self.outlines.tell(log, self._counts.remains(partition.topic_partition))
             if empty is None and self._counts.is_exhausted:
                 self.mark(partition)
@@ -104,37 +91,9 @@ class ReplicaLevels:
         self._counts.forget(partition.topic_partition)
         self.outlines.forget(partition.topic_partition)
         self._sink.level(ReplicaKey(self._node_id, topic, index), None)
-        self._sink.level(SegmentsKey(self._node_id, topic, index), None)
+        self._segments.forget(partition.topic_partition)
 
     def close(self) -> None:
         """Cancel the timers."""
         self._timer.cancel()
         self._segments_timer.cancel()
-
-
-def segments_level(log: Log, empty: Mapping[int, int] | None = MappingProxyType({})) -> SegmentsLevel:
-    """A log's newest segments. ``empty`` has the offsets without a record by segment; None if they are not counted."""
-    segments = log.segments()
-    omitted = max(0, len(segments) - SEGMENTS_TOLD_MAX)
-    del segments[:omitted]
-    ends = [segment.base_offset for segment in segments[1:]]
-    ends.append(log.log_end_offset)
-    active = len(segments) - 1
-    return SegmentsLevel(
-        segments=tuple(
-            SegmentFacts(
-                one.base_offset, end, one.size_bytes, one.max_timestamp, number == active, empty.get(one.base_offset, 0) if empty else 0
-            )
-            for number, (one, end) in enumerate(zip(segments, ends, strict=True))
-        ),
-        omitted=omitted,
-        empty_offsets=-1 if empty is None else sum(empty.values()),
-        first_dirty_offset=-1 if log.first_dirty_offset is None else log.first_dirty_offset,
-        retention=RetentionFacts(
-            deletes=log.config.deletes_old_segments,
-            retention_ms=log.config.retention_ms,
-            retention_bytes=log.config.retention_bytes,
-            segment_ms=log.config.max_segment_ms,
-            segment_bytes=log.config.segment_bytes,
-        ),
-    )

@@ -57,6 +57,8 @@ class ReplicaOutlines:
         """Report the whole outline."""
         # The next fetch or compaction meets the same fault of the disk, and reports it.
         with suppress(OSError, ApiError):
+            if self._is_plain_and_unchanged(log):
+                return
             outline = OutlineLevel(
                 epochs=_epochs(log),
                 transactions=_transactions(log),
@@ -75,6 +77,18 @@ class ReplicaOutlines:
         self._told.pop(tp, None)
         self._truncations.pop(tp, None)
         self._sink.level(OutlineKey(self._node_id, *tp), None)
+
+    def _is_plain_and_unchanged(self, log: Log) -> bool:
+        """Most busy logs have neither transactions nor a cleaner, and :meth:`tell_epochs` has reported their new epochs."""
+        told = self._told.get(log.topic_partition, NO_OUTLINE)
+        return (
+            not (told.cleaner or told.transactions or told.holes or told.holes_from or log.config.compacted)
+            and (not told.epochs or told.epochs[0].start_offset >= log.log_start_offset)
+            and told.rolls_after_ms == log.rolls_after_ms
+            and told.check_interval_ms == self._logs.check_interval_ms(log)
+            and log.producer_state.oldest_open_producer < 0
+            and not log.newest_aborted(1)
+        )
 
     def _tell(self, tp: TopicPartition, outline: OutlineLevel) -> None:
         if outline != self._told.get(tp):

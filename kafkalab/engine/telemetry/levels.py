@@ -23,8 +23,10 @@ SEGMENTS_INTERVAL_MS: Final = 500.0
 """Most of the time only the size of a segment changes, so segments are reported less often."""
 LOGS_INTERVAL_MS: Final = 200.0
 """Progress at startup and at shutdown is shown as text only, so it is reported less often."""
-SEGMENTS_TOLD_MAX: Final = 256
+SEGMENTS_TOLD_MAX: Final = 1_024
 """The most segments that are reported of one replica; the newest ones."""
+SEGMENTS_SAMPLED_MAX: Final = 128
+"""The most of them that are repeated in every sample. The others are in an :class:`OlderSegmentsLevel`."""
 READS_TOLD_MAX: Final = 64
 """The most partitions that are reported of one connection: enough to show what it consumes."""
 WRITES_TOLD_MAX: Final = 16
@@ -77,6 +79,13 @@ class SegmentsKey(NamedTuple):
     topic: str
     partition: int
     kind: str = "segments"
+
+
+class OlderSegmentsKey(NamedTuple):
+    node_id: int
+    topic: str
+    partition: int
+    kind: str = "older segments"
 
 
 class ConnectionKey(NamedTuple):
@@ -157,6 +166,7 @@ LevelKey = (
     | TopicKey
     | ReplicaKey
     | SegmentsKey
+    | OlderSegmentsKey
     | OutlineKey
     | ConnectionKey
     | ClosedConnectionKey
@@ -296,6 +306,14 @@ class SegmentsLevel(ByFields):
     first_dirty_offset: int  # start of the part that was not compacted yet; -1: this log is not compacted
     retention: RetentionFacts = KEPT_FOR_EVER
     empty_offsets: int = 0  # offsets of the whole log whose records compaction has removed; -1: not counted
+    older: int = 0  # so many segments from the end of the OlderSegmentsLevel come before these
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class OlderSegmentsLevel(ByFields):
+    """The closed segments of a replica that has many. It is not reported again when retention deletes some, nor at each roll."""
+
+    segments: tuple[SegmentFacts, ...]
 
 
 class ClientMetric(NamedTuple):
@@ -490,6 +508,7 @@ Level = (
     | TopicLevel
     | ReplicaLevel
     | SegmentsLevel
+    | OlderSegmentsLevel
     | OutlineLevel
     | ConnectionLevel
     | ClosedConnectionLevel

@@ -23,6 +23,7 @@ class ReplicaReports:
         self._transactions = transactions
         self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}  # of partitions that the controller has not reported
         self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # an outline is not sent again until it changes
+        self._older: dict[lv.SegmentsKey, tuple[lv.SegmentFacts, ...]] = {}
         self._moving: set[TopicPartition] = set()  # partitions whose rates are not zero
 
     def apply_levels(self, levels: LevelsByKind, now_ms: float, change: ChangeSet) -> None:
@@ -35,6 +36,11 @@ class ReplicaReports:
             self._update(key, level, now_ms, touched, change)
         for partition in touched.values():
             refresh_lags(partition, leader_is_away=self._nodes.is_away(partition.leader))
+        for key, older in levels.get("older segments", ()):
+            if older is None:
+                self._older.pop(lv.SegmentsKey(*key[:3]), None)
+            else:
+                self._older[lv.SegmentsKey(*key[:3])] = older.segments
         for key, segments in levels.get("segments", ()):
             self._update_segments(key, segments, change)
         unplaced = list(self._unplaced_outlines.items()) if "partition" in levels else []
@@ -85,7 +91,11 @@ class ReplicaReports:
         replica = partition.replicas.get(key.node_id) if partition is not None else None
         if level is None or replica is None:
             return
-        replica.segment_list, replica.first_dirty_offset, replica.retention = level.segments, level.first_dirty_offset, level.retention
+        older = self._older.get(key, ())[-level.older :] if level.older else ()
+        # A poll may fall between the two reports of a sample.
+        is_joined = older and level.segments and older[-1].end_offset == level.segments[0].base_offset
+        replica.segment_list = older + level.segments if is_joined else level.segments
+        replica.first_dirty_offset, replica.retention = level.first_dirty_offset, level.retention
         replica.empty_offsets = level.empty_offsets
         change.touch_replica(TopicPartition(key.topic, key.partition))
 

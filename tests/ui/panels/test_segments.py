@@ -47,6 +47,16 @@ def test_levels_reach_the_replica_and_stay_when_its_node_is_gone(model: ClusterM
     model.apply([], {lv.SegmentsKey(9, "nothing", 0): lv.SegmentsLevel(segments=(), omitted=0, first_dirty_offset=-1)}, 0, model.now_ms)
 
 
+def test_older_segments_are_joined_to_the_newest(model: ClusterModel, healthy: samples.SampleCluster) -> None:
+    replica = model.topics["orders"].partitions[0].replicas[1]
+    model.apply([], {lv.OlderSegmentsKey(1, "orders", 0): lv.OlderSegmentsLevel(segments=ALL[:3])}, 0, model.now_ms)
+    # The last sample does not continue the older segments.
+    for newest, older, listed in ((ALL[3:], 3, ALL), (ALL[3:], 1, ALL[2:]), (ALL[2:], 2, ALL[2:])):
+        level = lv.SegmentsLevel(segments=newest, older=older, omitted=0, first_dirty_offset=-1)
+        model.apply([], {lv.SegmentsKey(1, "orders", 0): level}, 0, model.now_ms)
+        assert replica.segment_list == listed
+
+
 def test_the_newest_record_is_a_date_and_one_time() -> None:
     column = next(column for column in SEGMENT_COLUMNS if column.header == "Newest record")
     row = segment_rows(Replica(1, segment_list=ALL), now_ms=63_000)[1]

@@ -34,6 +34,7 @@ from kafkalab.engine.telemetry.levels import (
     LinksKey,
     LogsKey,
     NodeKey,
+    OlderSegmentsKey,
     QuorumKey,
     ReplicaKey,
     RulesKey,
@@ -56,6 +57,7 @@ _OF_ONE_LIFE: Final = (
     | QuorumKey
     | ReplicaKey
     | SegmentsKey
+    | OlderSegmentsKey
     | OutlineKey
     | ConnectionKey
     | LogsKey

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -9,15 +10,18 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.producers.producer_state import ProducerState
 from kafkalab.engine.log.segments.segment import SegmentInfo
-from kafkalab.engine.replica.levels import ReplicaLevels, segments_level
+from kafkalab.engine.replica.levels import ReplicaLevels
 from kafkalab.engine.replica.partition import HostedPartition
+from kafkalab.engine.replica.segment_lists import SegmentLists
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import (
     LEVEL_INTERVAL_MS,
     SEGMENTS_INTERVAL_MS,
+    SEGMENTS_SAMPLED_MAX,
     SEGMENTS_TOLD_MAX,
     Level,
     LevelKey,
+    OlderSegmentsKey,
     ReplicaLevel,
     RetentionFacts,
     SegmentFacts,
@@ -25,6 +29,7 @@ from kafkalab.engine.telemetry.levels import (
     SegmentsLevel,
 )
 from tests.support.fakes.manual_clock import ManualClock
+from tests.support.fakes.recording_sink import RecordingSink
 from tests.unit.engine.replica.world import World
 
 LOGS: Any = SimpleNamespace(cleaner=SimpleNamespace(facts=lambda log: None), check_interval_ms=lambda log: 0)
@@ -58,8 +63,13 @@ class FakeLog:
         return list(self._segments)
 
 
+def segments_level(log: Any, empty: dict[int, int] | None) -> Any:
+    SegmentLists(1, sink := RecordingSink()).tell(log, empty)
+    return sink.levels[SegmentsKey(1, *log.topic_partition)]
+
+
 def test_a_segment_ends_where_the_next_begins_and_the_last_is_the_active_one() -> None:
-    level = segments_level(FakeLog([0, 10, 25], 30, 10))  # type: ignore[arg-type]
+    level = segments_level(FakeLog([0, 10, 25], 30, 10), {})
     assert level.segments == (
         SegmentFacts(0, 10, 100, 0, False),
         SegmentFacts(10, 25, 100, 10, False),
@@ -70,11 +80,29 @@ def test_a_segment_ends_where_the_next_begins_and_the_last_is_the_active_one() -
 
 
 def test_only_the_newest_segments_are_in_a_sample() -> None:
-    level = segments_level(FakeLog(list(range(SEGMENTS_TOLD_MAX + 3)), SEGMENTS_TOLD_MAX + 3))  # type: ignore[arg-type]
-    assert len(level.segments) == SEGMENTS_TOLD_MAX
-    assert level.omitted == 3
-    assert level.segments[0].base_offset == 3
-    assert level.first_dirty_offset == -1
+    sink = RecordingSink()
+    lists = SegmentLists(1, sink)
+
+    def tell(bases: Iterable[int]) -> tuple[Any, Any]:
+        listed = list(bases)
+        lists.tell(cast(Any, FakeLog(listed, listed[-1] + 1)), {})
+        level, older = cast(Any, sink.levels[SegmentsKey(1, "t", 0)]), cast(Any, sink.levels[OlderSegmentsKey(1, "t", 0)])
+        whole = (older.segments[-level.older :] if level.older else ()) + level.segments
+        assert [one.base_offset for one in whole] == listed[-SEGMENTS_TOLD_MAX:] and len(level.segments) <= SEGMENTS_SAMPLED_MAX
+        assert [one.end_offset for one in whole[:-1]] == [one.base_offset for one in whole[1:]]
+        assert [one for one in whole if one.is_active] == [whole[-1]]
+        return level, older
+
+    end = SEGMENTS_TOLD_MAX + 3
+    level, older = tell(range(end))
+    assert (level.omitted, level.first_dirty_offset) == (3, -1)
+    # Neither rolls nor retention send the older segments again.
+    assert tell(range(end + 5))[1] is older and tell(range(500, end + 5))[1] is older
+    # Many rolls, a merge by the cleaner and a truncation do.
+    for bases in (range(500, end + 200), [500, *range(502, end + 200)], range(500, end)):
+        before, older = older, tell(bases)[1]
+        assert older is not before
+    assert tell(range(end - 3, end))[1] is None
 
 
 class FakePartition:

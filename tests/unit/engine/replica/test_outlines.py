@@ -25,6 +25,11 @@ def test_an_outline_is_sent_only_when_it_changes_and_goes_with_its_replica(world
     world.produce(1, "t", b"b")
     world.settle(2 * SEGMENTS_INTERVAL_MS)
     assert outline(world, 2) is first
+    leader = world.brokers[1].partition(("t", 0))
+    leader.log.increment_log_start_offset(1)
+    world.produce(1, "t", b"c")
+    world.settle(2 * SEGMENTS_INTERVAL_MS)
+    assert outline(world, 1).epochs == ((0, 1),)
     world.delete("t")
     world.settle()
     assert world.brokers[2].sink.levels[OutlineKey(2, "t", 0)] is None

@@ -9,9 +9,9 @@ from random import Random
 import pytest
 
 from kafkalab.engine.replica import record_counts
-from kafkalab.engine.replica.levels import segments_level
 from kafkalab.engine.replica.record_counts import RecordCounts, Remains
 from tests.unit.engine.log.compaction.test_cleaner import House
+from tests.unit.engine.replica.test_levels import segments_level
 
 
 def write(house: House, records: int, keys: int) -> None:

@@ -1,0 +1,95 @@
+"""Reports the segments of each replica. A recording stores every level whole, so a sample repeats only the newest segments."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from operator import attrgetter
+from typing import TYPE_CHECKING, NamedTuple
+
+from kafkalab.engine.telemetry.levels import (
+    SEGMENTS_SAMPLED_MAX,
+    SEGMENTS_TOLD_MAX,
+    OlderSegmentsKey,
+    OlderSegmentsLevel,
+    RetentionFacts,
+    SegmentFacts,
+    SegmentsKey,
+    SegmentsLevel,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from kafkalab.engine.common.ids import TopicPartition
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.log.segments.segment import SegmentInfo
+    from kafkalab.engine.telemetry.hub import TelemetrySink
+
+
+class _Older(NamedTuple):
+    """What an ``OlderSegmentsLevel`` was made of."""
+
+    segments: list[SegmentInfo]
+    end_offset: int
+    empty: Mapping[int, int]
+
+
+class SegmentLists:
+    """Keeps the older segments that were reported last of each replica."""
+
+    def __init__(self, node_id: int, sink: TelemetrySink) -> None:
+        self._node_id = node_id
+        self._sink = sink
+        self._older: dict[TopicPartition, _Older] = {}
+
+    def tell(self, log: Log, empty: Mapping[int, int] | None) -> None:
+        """Report a log's segments. ``empty`` has the offsets without a record by segment; None if they are not counted."""
+        segments, config = log.segments()[-SEGMENTS_TOLD_MAX:], log.config
+        older = self._tell_older(log.topic_partition, segments, empty or {})
+        level = SegmentsLevel(
+            segments=_facts(segments[older:], log.log_end_offset, empty or {}),
+            older=older,
+            omitted=log.segment_count - len(segments),
+            empty_offsets=-1 if empty is None else sum(empty.values()),
+            first_dirty_offset=-1 if log.first_dirty_offset is None else log.first_dirty_offset,
+            retention=RetentionFacts(
+                deletes=config.deletes_old_segments,
+                retention_ms=config.retention_ms,
+                retention_bytes=config.retention_bytes,
+                segment_ms=config.max_segment_ms,
+                segment_bytes=config.segment_bytes,
+            ),
+        )
+        self._sink.level(SegmentsKey(self._node_id, *log.topic_partition), level)
+
+    def forget(self, tp: TopicPartition) -> None:
+        """The replica is deleted or offline."""
+        self._forget_older(tp)
+        self._sink.level(SegmentsKey(self._node_id, *tp), None)
+
+    def _tell_older(self, tp: TopicPartition, segments: list[SegmentInfo], empty: Mapping[int, int]) -> int:
+        """Report the closed segments unless the last report will do. Returns how many of the segments the report has."""
+        if len(segments) <= SEGMENTS_SAMPLED_MAX:
+            self._forget_older(tp)
+            return 0
+        if (told := self._older.get(tp)) is not None and told.empty == empty:
+            count = bisect_left(segments, told.end_offset, key=attrgetter("base_offset"))
+            is_continued = 0 < len(segments) - count <= SEGMENTS_SAMPLED_MAX and segments[count].base_offset == told.end_offset
+            if is_continued and segments[:count] == told.segments[-count:]:
+                return count
+        self._older[tp] = _Older(segments[:-1], segments[-1].base_offset, empty)
+        self._sink.level(OlderSegmentsKey(self._node_id, *tp), OlderSegmentsLevel(segments=_facts(segments, -1, empty)[:-1]))
+        return len(segments) - 1
+
+    def _forget_older(self, tp: TopicPartition) -> None:
+        if self._older.pop(tp, None) is not None:
+            self._sink.level(OlderSegmentsKey(self._node_id, *tp), None)
+
+
+def _facts(segments: list[SegmentInfo], log_end_offset: int, empty: Mapping[int, int]) -> tuple[SegmentFacts, ...]:
+    """The last of the segments is the active one."""
+    ends = [*(one.base_offset for one in segments[1:]), log_end_offset]
+    return tuple(
+        SegmentFacts(one.base_offset, end, one.size_bytes, one.max_timestamp, one is segments[-1], empty.get(one.base_offset, 0))
+        for one, end in zip(segments, ends, strict=True)
+    )
