@@ -9,7 +9,7 @@ from kafkalab.engine.telemetry.wording.cleaner import why_limited, why_stopped
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Replica
-from kafkalab.ui.model.retention import fates, plain_span
+from kafkalab.ui.model.retention import Fate, fates, plain_span
 from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.theme.formats import format_bytes
 
@@ -79,19 +79,26 @@ def _tombstones(replica: Replica, now_ms: float) -> str:
     return tr("Tombstones and markers stay for another {span} (delete.retention.ms).").format(span=plain_span(horizon_ms - now_ms))
 
 
-def _retention(replica: Replica, now_ms: float) -> str:
-    if len(replica.segment_list) < replica.segments:
-        # The oldest segments were not reported, so their fate is not known.
-        return tr("Retention deletes whole segments, the oldest first. The broker checks every {span}.").format(
-            span=plain_span(replica.outline.check_interval_ms)
-        )
-    oldest = fates(
+def oldest_fate(replica: Replica, now_ms: float, bytes_per_second: float = 0.0) -> Fate | None:
+    """What becomes of the oldest segment; None if that was not reported."""
+    if not replica.segment_list or len(replica.segment_list) < replica.segments:
+        return None
+    return fates(
         replica.segment_list,
         replica.retention,
         log_start_offset=replica.log_start_offset,
         high_watermark=replica.high_watermark,
         now_ms=now_ms,
+        bytes_per_second=bytes_per_second,
+        count=1,
     )[0]
+
+
+def _retention(replica: Replica, now_ms: float) -> str:
+    if (oldest := oldest_fate(replica, now_ms)) is None:
+        return tr("Retention deletes whole segments, the oldest first. The broker checks every {span}.").format(
+            span=plain_span(replica.outline.check_interval_ms)
+        )
     if oldest.due_ms == 0:
         text = tr("The oldest segment has expired ({setting}). The broker checks every {span} (log.retention.check.interval.ms).")
         return text.format(setting=oldest.setting, span=plain_span(replica.outline.check_interval_ms))

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import KEPT_FOR_EVER, RetentionFacts, SegmentFacts
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.model.entities import Group, Topic
+from kafkalab.ui.model.entities import Group, Partition, Topic
 from kafkalab.ui.model.retention import Fate, fates
 from kafkalab.ui.theme.formats import format_bytes, join_names, short_name
 
@@ -60,9 +60,7 @@ def forecast(topic: Topic, changes: Mapping[str, str], now_ms: float) -> list[Se
 
 def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[Group], name: str, old: str, new: str) -> str:
     """What changing a setting from ``old`` to ``new`` destroys; empty if nothing. ``rows`` is the forecast with the change."""
-    leaders = [partition.leader_replica for partition in topic.partitions.values()]
-    are_segments_known = all(leader is not None and 0 < leader.segments <= len(leader.segment_list) for leader in leaders)
-    if _begins_compaction(name, old, new) or not are_segments_known:
+    if _begins_compaction(name, old, new) or not all(map(_are_segments_known, topic.partitions.values())):
         return risk_words(name, old, new)
     lost = [row for row in rows if row.changed.due_ms < min(SOON_MS, row.present.due_ms)]
     if not lost:
@@ -75,6 +73,26 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
     else:
         words = trn("Deletes {n} record ({size}) at the next check.", "Deletes {n} records ({size}) at the next check.", records, size=size)
     return f"{words} {unread_words(groups, {row.partition: row.segment.end_offset for row in lost})}".strip()
+
+
+def cleaning_loss_words(topic: Topic, number: int | None, groups: Iterable[Group], now_ms: float) -> str:
+    """What cleaning a partition now destroys, or with None the whole topic; empty if nothing."""
+    partitions = [one for one in topic.partitions.values() if number in (None, one.partition)]
+    lost = [row for row in forecast(topic, {}, now_ms) if number in (None, row.partition.partition) and row.present.due_ms == 0]
+    sentences = []
+    if not all(map(_are_segments_known, partitions)):
+        sentences.append(tr("Deletes the records of all segments that have expired."))
+    elif records := sum(row.records for row in lost):
+        size = format_bytes(sum(row.segment.size_bytes for row in lost))
+        sentences.append(trn("Deletes {n} expired record ({size}).", "Deletes {n} expired records ({size}).", records, size=size))
+        sentences.append(unread_words(groups, {row.partition: row.segment.end_offset for row in lost}))
+    if any(replica.outline.cleaner is not None for one in partitions for replica in one.replicas.values()):
+        sentences.append(tr("Compaction deletes all but the latest record of each key."))
+    return " ".join(filter(None, sentences))
+
+
+def _are_segments_known(partition: Partition) -> bool:
+    return (leader := partition.leader_replica) is not None and 0 < leader.segments <= len(leader.segment_list)
 
 
 def risk_words(name: str, old: str, new: str) -> str:

@@ -47,15 +47,17 @@ def fates(
     high_watermark: int,
     now_ms: float,
     bytes_per_second: float = 0.0,
+    count: int | None = None,
 ) -> list[Fate]:
     """What becomes of each segment, oldest first.
 
     :param bytes_per_second: how fast the log grows, to tell whether the size or the age limit comes first.
+    :param count: of only so many.
     """
     found: list[Fate] = []
     newer_bytes = sum(segment.size_bytes for segment in segments)
     newest_ms = -1  # of this segment and the older ones, which must be deleted first
-    for number, segment in enumerate(segments):
+    for number, segment in enumerate(segments[:count]):
         newer_bytes -= segment.size_bytes
         newest_ms = max(newest_ms, segment.max_timestamp)
         is_last = number + 1 == len(segments)

@@ -53,6 +53,11 @@ def format_bytes(value: float) -> str:
     return f"{number} {unit}"
 
 
+def with_units_bound(text: str) -> str:
+    """The text with a no-break space between each number and its unit, for a label that wraps."""
+    return re.sub(r"(?<=\d) (?=(?:[kMGT]?B|ms|s|min|h|d)(?![A-Za-z])|%)", "\u00a0", text)
+
+
 def format_byte_rate(per_second: float) -> str:
     """41200000 → ``41.2 MB/s``."""
     number, unit = _scaled(per_second, _SIZE_UNITS)

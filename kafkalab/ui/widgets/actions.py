@@ -127,14 +127,16 @@ def _tip_of(action: Action) -> str:
 
 
 class ActionButton(QPushButton):
-    """A push button that follows an action's text, tooltip and enabled state."""
+    """A push button that follows an action's text, tooltip and enabled state. ``run`` replaces what the action does."""
 
-    def __init__(self, action: QAction, parent: QWidget | None = None, *, text: str | None = None) -> None:
+    def __init__(
+        self, action: QAction, parent: QWidget | None = None, *, text: str | None = None, run: Callable[[], object] | None = None
+    ) -> None:
         super().__init__(parent)
         self._action = action
         self._text = text
         action.changed.connect(self._follow)
-        self.clicked.connect(lambda *_: action.trigger())
+        self.clicked.connect(lambda *_: (run or action.trigger)())
         self._follow()
 
     def _follow(self) -> None:

@@ -6,15 +6,17 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
+from kafkalab.engine.telemetry.levels import RetentionFacts
 from kafkalab.ui.features.groups.position import PositionTab
 from kafkalab.ui.features.topics.log_tab import TopicView
 from kafkalab.ui.itemmodels.export import table_of
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.docks import INSPECTOR
 from kafkalab.ui.shell.facts import facts_of
 from kafkalab.ui.shell.log_focus import show_log
@@ -22,6 +24,7 @@ from kafkalab.ui.shell.stage import GROUP, TOPIC
 from tests.support.window.accessibility import obstacles
 from tests.support.window.log_samples import even_segments, tell_log
 from tests.support.window.telemetry_samples import SampleCluster
+from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 
 __all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
@@ -51,6 +54,30 @@ def test_the_tab_shows_what_is_selected(qtbot: QtBot, window: MainWindow) -> Non
     qtbot.mouseDClick(view.picture, Qt.MouseButton.LeftButton, pos=name)
     assert view.chooser.currentText() == "Partition 1" and view.picture.scene.is_one_partition
     assert not obstacles(window)
+
+
+def test_roll_and_clean_act_on_what_is_shown_and_a_deletion_is_asked(
+    qtbot: QtBot, window: MainWindow, model: ClusterModel, host: NotingHost
+) -> None:
+    tell_log(model, 4_000, segments=even_segments(4_000, 4))
+    window.context.show_link(Link.topic("orders"))
+    view = log_tab(window)
+    window.context.registry.refresh()
+    roll, clean = (next(one for one in view.findChildren(QPushButton) if one.text() == text) for text in ("Roll now", "Clean now"))
+    roll.click()
+    qtbot.waitUntil(lambda: ("roll_log", "orders", 0, None) in host.asked, timeout=60_000)
+
+    leader = model.topics["orders"].partitions[0].leader_replica
+    leader.segments, leader.retention = 4, RetentionFacts(retention_bytes=200_000)
+    clean.click()
+    dialog = window.findChild(ConfirmDialog)
+    assert dialog.effect.text().startswith("▲ Deletes 2,000 expired records (200 kB).") and host.asked[-1][0] != "clean_log"
+    dialog.submit_button.click()
+    qtbot.waitUntil(lambda: ("clean_log", "orders", 0, None) in host.asked, timeout=60_000)
+
+    view.chooser.activated.emit(0)
+    roll.click()
+    qtbot.waitUntil(lambda: ("roll_log", "orders", None, None) in host.asked, timeout=60_000)
 
 
 def test_the_table_of_segments_opens_below_the_picture(window: MainWindow, model: ClusterModel) -> None:

@@ -6,12 +6,14 @@ import time
 from collections.abc import Iterator
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from kafkalab import Lab
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.ui.model.cleaning import cleaning_words
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.changes.change_dialog import ConfirmDialog
 from kafkalab.ui.shell.record_bytes import show_record_bytes
 from tests.support.clients.administration import client_of, write
 from tests.support.window.live_window import LiveWindow, live
@@ -30,17 +32,26 @@ def window_lab() -> Iterator[Lab]:
         yield lab
 
 
+def clean(live: LiveWindow) -> None:
+    live.trigger("log.clean")
+    (dialog,) = (one for one in live.window.findChildren(ConfirmDialog) if one.isVisible())
+    assert dialog.effect.text() == "▲ Compaction deletes all but the latest record of each key."
+    dialog.submit_button.click()
+
+
 def test_roll_clean_and_look_at_what_is_left(live: LiveWindow) -> None:
     context = live.context
     live.wait(lambda: (found := context.cluster.partition("prices", 0)) and found.replicas)
     replica = context.cluster.topics["prices"].partitions[0].replicas[1]
     context.show_link(Link.of_partition("prices", 0))
     live.wait(lambda: cleaning_words(context.cluster, replica).startswith("The active segment is never cleaned"))
-    live.trigger("log.clean")
-    live.wait(lambda: "Roll the log first." in live.window.stage.banner.text())
+    clean(live)
+    refused = live.window.findChild(ConfirmDialog)
+    live.wait(lambda: any("Roll the log first." in one.text() for one in refused.findChildren(QLabel)))
+    refused.reject()
     live.trigger("log.roll")
     live.wait(lambda: cleaning_words(context.cluster, replica).startswith("Compaction is due"))
-    live.trigger("log.clean")
+    clean(live)
     live.wait(lambda: cleaning_words(context.cluster, replica) == "Everything is compacted." and replica.outline.holes == ((0, 1),))
 
     gone, kept = (show_record_bytes(context, 1, "prices", 0, offset) for offset in (0, 2))

@@ -30,7 +30,7 @@ def add_cleaning_actions(context: WindowContext, why_no_topic: Callable[[], str]
         return why_no_topic() or ("" if running_replicas() else tr("No broker with a replica is running."))
 
     def run(command: str) -> None:
-        context.gateway.do(call(command, context.topic, partition()))
+        context.order(call(command, context.topic, partition()))
 
     for name, text, command in (("roll", tr("Roll now"), "roll_log"), ("clean", tr("Clean now"), "clean_log")):
         add_change(context, Action(f"log.{name}", text, partial(run, command), on=TOPIC_KINDS, commands=[command], why_not=why_not))

@@ -39,7 +39,7 @@ def _add_questions(context: WindowContext) -> None:
 
         ASKERS[order.asked.name](context, order)
 
-    for command in ("empty_topic", "delete_records", "elect_leaders"):
+    for command in ("empty_topic", "delete_records", "clean_log", "elect_leaders"):
         context.questions.add(command, ask)
 
 

@@ -6,6 +6,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QStackedLayout, QWidget
 
+from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.topics.segments import SegmentsPanel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
@@ -38,7 +39,7 @@ class TopicView(StageView):
         self.chooser.setMinimumWidth(132)
         self.panel = LogPanel(context, self._scene, self.chooser)
         self.picture = self.exported_picture = self.panel.picture
-        self.segments = SegmentsPanel(context)
+        self.segments = SegmentsPanel(context, self._order)
         self._page = QWidget()
         margins = (DOCK_PADDING, 10, DOCK_PADDING, 6)
         vbox(*above_picture(context, "log.above"), (self.panel, 100), (self.segments, 1), on=self._page, margins=margins, spacing=8)
@@ -85,6 +86,10 @@ class TopicView(StageView):
 
     def _partition(self) -> Partition | None:
         return self._context.cluster.partition(self.topic_name, self._number or 0)
+
+    def _order(self, command: str) -> None:
+        shown = self._partition()
+        self._context.order(call(command, self.topic_name, None if shown is None else shown.partition))
 
     def _scene(self) -> Scene:
         cluster = self._context.cluster

@@ -1,4 +1,4 @@
-"""The questions before a command deletes records: at once, or by an unclean election."""
+"""The questions before a command deletes records: at once, by cleaning a log, or by an unclean election."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from typing import Final
 
 from kafkalab.ui.features.topics.partition_dialogs import DeleteRecordsDialog
 from kafkalab.ui.language import tr
-from kafkalab.ui.model.forecast import deletion_words, unread_words
+from kafkalab.ui.model.forecast import cleaning_loss_words, deletion_words, unread_words
 from kafkalab.ui.shell.changes.change_dialog import confirm
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.questions import Order
@@ -34,6 +34,17 @@ def ask_to_delete_records(context: WindowContext, order: Order) -> None:
     confirm(context, order.asked, tr("Delete records"), effect, name=topics)
 
 
+def ask_to_clean(context: WindowContext, order: Order) -> None:
+    """Say what retention and compaction will delete. If that is nothing, the broker's refusal says why."""
+    cluster, values = context.cluster, order.asked.values
+    topic = cluster.topics.get(values["topic"])
+    loss = "" if topic is None else cleaning_loss_words(topic, values["partition"], cluster.groups.values(), cluster.now_ms)
+    if loss and cluster.attachment is None:
+        confirm(context, order.asked, tr("Clean now"), f"▲ {loss}")
+    else:
+        order.send()
+
+
 def ask_to_elect(context: WindowContext, order: Order) -> None:
     """Ask before an unclean election."""
     if order.asked.values["unclean"]:
@@ -45,5 +56,6 @@ def ask_to_elect(context: WindowContext, order: Order) -> None:
 ASKERS: Final = {
     "empty_topic": ask_to_empty,
     "delete_records": ask_to_delete_records,
+    "clean_log": ask_to_clean,
     "elect_leaders": ask_to_elect,
 }

@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable
+from functools import partial
 from math import inf
 from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from kafkalab.ui.features.topics.segment_rows import SegmentRow, segment_rows, segment_table
+from kafkalab.ui.features.topics.segment_rows import segment_rows, segment_table
 from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.model.cleaning import cleaning_words
+from kafkalab.ui.model.cleaning import cleaning_words, oldest_fate
 from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.picture.records import main_replica
 from kafkalab.ui.model.retention import policy_words
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.theme.formats import format_bytes, format_offset, format_rate
+from kafkalab.ui.theme.formats import format_bytes, format_offset, format_rate, with_units_bound
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, label, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
@@ -28,11 +29,15 @@ TABLE_HEIGHT_MIN: Final = 150
 
 
 class SegmentsPanel(QWidget):
-    """The table opens on request, and then takes height from the picture if it must."""
+    """The table opens on request, and then takes height from the picture if it must.
 
-    def __init__(self, context: WindowContext) -> None:
+    :param order: carries out a command on what the picture shows, which need not be selected.
+    """
+
+    def __init__(self, context: WindowContext, order: Callable[[str], None]) -> None:
         super().__init__()
         self._cluster = context.cluster
+        self._partition: Partition | None = None
         self.title, self.cleaning = ElidedLabel("", "muted"), label(wrap=True)
         self._rows = segment_table(self)
         self.table = RowTable(SortedTable(self._rows, self), tr("Segments of the leader"), widths=WIDTHS)
@@ -44,8 +49,10 @@ class SegmentsPanel(QWidget):
         self.table.hide()
         self.table_button = segment_button(tr("Segments"), tr("Lists the leader's segments, and when each is deleted"))
         self.table_button.toggled.connect(self.table.setVisible)
+        self.table_button.toggled.connect(lambda _: self.show_partition(self._partition))
         buttons = [
-            ActionButton(context.registry[name], text=text) for name, text in (("log.roll", tr("Roll now")), ("log.clean", tr("Clean now")))
+            ActionButton(context.registry[f"log.{name}"], text=text, run=partial(order, f"{name}_log"))
+            for name, text in (("roll", tr("Roll now")), ("clean", tr("Clean now")))
         ]
         self._head = QWidget()
         hbox((vbox(self.cleaning, self.title, spacing=2), 1), *buttons, self.table_button, on=self._head, margins=0, spacing=6)
@@ -53,17 +60,18 @@ class SegmentsPanel(QWidget):
 
     def show_partition(self, partition: Partition | None) -> None:
         """Show this partition as it is now."""
+        self._partition = partition
         replica = None if partition is None else main_replica(partition)
         # Kafka's protocol has no request that lists segments.
         self._head.setVisible(replica is not None and self._cluster.attachment is None)
         if partition is not None and replica is not None:
-            rows = segment_rows(replica, self._cluster.now_ms, partition.appended.rate)
-            self._rows.set_rows(rows)
-            self.title.set_text(segments_line(partition, replica, rows))
-            self.cleaning.setText(cleaning_words(self._cluster, replica))
+            if self.table_button.isChecked():
+                self._rows.set_rows(segment_rows(replica, self._cluster.now_ms, partition.appended.rate))
+            self.title.set_text(segments_line(partition, replica, self._cluster.now_ms))
+            self.cleaning.setText(with_units_bound(cleaning_words(self._cluster, replica)))
 
 
-def segments_line(partition: Partition, replica: Replica, rows: Sequence[SegmentRow]) -> str:
+def segments_line(partition: Partition, replica: Replica, now_ms: float) -> str:
     """A partition, its rate, number and size of its segments, retention, and how far it was compacted."""
     parts = [
         str(partition.topic_partition),
@@ -76,8 +84,8 @@ def segments_line(partition: Partition, replica: Replica, rows: Sequence[Segment
     parts.append(format_bytes(replica.size_bytes))
     kept = policy_words(replica.retention)
     # Of a log that is not compacted, the sentence above says this.
-    if replica.first_dirty_offset >= 0 and rows and replica.segments == len(rows) and rows[-1].fate.due_ms < inf:
-        kept += ", " + tr("the oldest will be deleted {when}").format(when=rows[-1].fate.words)
+    if replica.first_dirty_offset >= 0 and (oldest := oldest_fate(replica, now_ms, partition.appended.rate)) and oldest.due_ms < inf:
+        kept += ", " + tr("the oldest will be deleted {when}").format(when=oldest.words)
     parts.append(kept)
     if replica.first_dirty_offset >= 0:
         parts.append(tr("compacted up to {offset}").format(offset=format_offset(replica.first_dirty_offset)))

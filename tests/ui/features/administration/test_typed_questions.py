@@ -26,7 +26,6 @@ KEEP_ALL_DATA = (
     "set_rack add_broker add_controller remove_controller create_topic add_partitions add_acl"
     " reassign move_replicas propose_plan throttle_moves cancel_moves roll_log"
 )
-KEEP_WHAT_SETTINGS_KEEP = "clean_log"
 
 
 def type_order(live: LiveWindow, order: str) -> None:
@@ -60,7 +59,7 @@ def see_segments(live: LiveWindow, topic: str) -> None:
 
 
 def test_every_command_has_a_question_or_is_known_to_need_none(live: LiveWindow) -> None:
-    need_none = f"{FAULTS} {RULES} {KEEP_ALL_DATA} {KEEP_WHAT_SETTINGS_KEEP}".split()
+    need_none = f"{FAULTS} {RULES} {KEEP_ALL_DATA}".split()
     assert {name for name in COMMANDS if name not in live.context.questions} == set(need_none)
 
 
