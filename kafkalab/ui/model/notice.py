@@ -67,14 +67,7 @@ def compose_notice(
         return _without_brokers(nodes, brokers, health, outages, cuts, costs, actions)
     cost = _worst(health, costs)
     if out:
-        controllers = [node for node in nodes if node.is_controller]
-        held = trn(
-            "{count} of {n} controller still form a quorum.",
-            "{count} of {n} controllers still form a quorum.",
-            len(controllers),
-            count=len(controllers) - len(out),
-        )
-        return Notice(" ".join(filter(None, (_state_words(out), held, cost))), actions)
+        return Notice(" ".join(filter(None, (_state_words(out), _majority_words(nodes, out, quorum), cost))), actions)
     if cuts:
         return Notice(f"{_cut_words(cuts, name_of)} {cost or _nothing_worse(cuts, quorum, name_of)}", actions)
     coming = [_starting_words(node) for node in nodes if _is_starting(node)]
@@ -93,6 +86,20 @@ def starvation_notice(health: Health, costs: Costs) -> Notice:
     else:
         cost = _worst(health, Costs(below_min_isr=costs.below_min_isr)) or tr("Healthy nodes time out.")
     return Notice(f"{tr('This machine is too busy: the nodes wait for a processor.')} {cost}", ())
+
+
+def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
+    """A leader that has lost its majority stays in office until it notices, some seconds later."""
+    observers = {member.node_id for member in quorum.members.values() if member.is_observer}
+    voters = {node.node_id for node in nodes if node.is_controller} - observers
+    count = len(voters - {node.node_id for node in out})
+    if 2 * count <= len(voters):
+        return tr("A quorum needs {needed} of the {total} voters: no leader can be elected and no topic created.").format(
+            needed=len(voters) // 2 + 1, total=len(voters)
+        )
+    return trn(
+        "{count} of {n} controller still form a quorum.", "{count} of {n} controllers still form a quorum.", len(voters), count=count
+    )
 
 
 def _starting_words(node: Node) -> str:

@@ -248,6 +248,16 @@ def test_a_controlled_stop_leaves_no_gap() -> None:
     assert model.notice is not None and model.notice.text == "Broker 3 is stopped. Every partition has a leader: writes continue."
 
 
+def test_a_leader_that_has_not_noticed_its_lost_majority_is_no_quorum() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model)
+    cluster.kill_controller(101)
+    cluster.feed(model)
+    model.apply([ev.NodePaused(at_ms=model.now_ms, node_id=103, cause="you")], {}, 0, model.now_ms + 1)
+    assert model.quorum.leader_id == 102 and model.notice is not None
+    assert model.notice.text.endswith("out of service. A quorum needs 2 of the 3 voters: no leader can be elected and no topic created.")
+
+
 def test_the_active_controllers_death_shows_and_its_successor_ends_the_gap() -> None:
     model = ClusterModel()
     cluster = samples.running(model)
