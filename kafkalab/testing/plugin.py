@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from kafkalab.testing.pool import LabPool
 
 _FIXTURES: Final = ("kafkalab", "kafkalab_session")
+_running: Final[dict[str, Lab]] = {}
+"""The labs that are up, by fixture. A test's arguments lack them if a fixture that uses one has failed."""
 
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
@@ -65,7 +67,7 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
         request.addfinalizer(lab.close)
     else:
         request.addfinalizer(lambda: discard(lab) if is_fresh else _kafkalab_pool.give_back(options, lab))
-    with _variables(request.config, lab):
+    with _variables(request.config, lab), _noted("kafkalab", lab):
         yield lab
 
 
@@ -77,7 +79,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
     with _explained():
         lab = start_lab(_ini_options(request.config), is_recorded=_is_recorded(request.config))
     request.addfinalizer(lambda: discard(lab))
-    with _variables(request.config, lab):
+    with _variables(request.config, lab), _noted("kafkalab_session", lab):
         yield lab
 
 
@@ -85,7 +87,7 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
-    if report.when == "call" and report.failed and (used := _labs_of(item)):
+    if report.when in ("setup", "call") and report.failed and (used := _labs_of(item)):
         from kafkalab.testing.report import failure_report
 
         for name, lab in used:
@@ -114,7 +116,8 @@ def pytest_runtest_teardown(item: pytest.Item) -> None:
 
 def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
     """The labs that a test has from the fixtures, with their names."""
-    used = [(name, lab) for name, lab in (getattr(item, "funcargs", None) or {}).items() if name in _FIXTURES]
+    needed = {name: lab for name, lab in _running.items() if name in getattr(item, "fixturenames", ())}
+    used = [(name, lab) for name, lab in (needed | (getattr(item, "funcargs", None) or {})).items() if name in _FIXTURES]
     if not used:
         return []
     from kafkalab.engine.cluster.lab import Lab
@@ -140,6 +143,15 @@ def _ini_options(config: pytest.Config) -> dict[str, Any]:
     if kafka_version := config.getini("kafkalab_kafka_version"):
         options["kafka_version"] = kafka_version
     return {**options, "config": dict(map(parse_key_value, config.getini("kafkalab_config")))}
+
+
+@contextmanager
+def _noted(fixture: str, lab: Lab) -> Iterator[None]:
+    _running[fixture] = lab
+    try:
+        yield
+    finally:
+        _running.pop(fixture, None)
 
 
 @contextmanager

@@ -97,16 +97,14 @@ def test_an_advertised_address_that_refuses_connections(topic: str, monkeypatch:
     with socket.socket() as deaf:
         deaf.bind(("127.0.0.1", 0))
         wrong = f"127.0.0.1:{deaf.getsockname()[1]}"
-        with socket.socket() as probe:
-            probe.bind(("127.0.0.1", 0))
-            real = f"127.0.0.1:{probe.getsockname()[1]}"
         config = {
-            "listeners": f"PLAINTEXT://127.0.0.1:0,OUTSIDE://{real}",
+            "listeners": "PLAINTEXT://127.0.0.1:0,OUTSIDE://127.0.0.1:0",
             "advertised.listeners": f"OUTSIDE://{wrong}",
             "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT",
             "offsets.topic.num.partitions": 1,
         }
         with Lab(brokers=1, controllers=1, config=config) as lab, Patients(lab, topic) as patients:
+            (real,) = (f"{one.host}:{one.port}" for one in lab._planned().brokers[0].listeners if one.name == "OUTSIDE")
             lab.create_topic(topic)
             patients.consumer("outside", bootstrap_servers=real)
             finding = patients.found("address-not-reached")

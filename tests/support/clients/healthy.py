@@ -8,11 +8,12 @@ from __future__ import annotations
 import asyncio
 import itertools
 import sys
-import time
+import threading
 from collections.abc import Iterator
 from pathlib import Path
 
 PAUSE_MS = 50
+LONG_POLL_MS = 120_000
 
 
 def keys(stop: Path) -> Iterator[bytes]:
@@ -36,10 +37,21 @@ def kafka_python(servers: str, topic: str, stop: Path) -> None:
     from kafka import KafkaConsumer, KafkaProducer
 
     producer, consumer = KafkaProducer(bootstrap_servers=servers), KafkaConsumer(topic, bootstrap_servers=servers, group_id=topic)
-    for key in keys(stop):
-        producer.send(topic, b"value", key)
-        consumer.poll(PAUSE_MS)
-        time.sleep(PAUSE_MS / 1000)
+    has_read = threading.Event()
+
+    def write() -> None:
+        for number in itertools.count():
+            producer.send(topic, b"value", b"key-%d" % number)
+            if has_read.wait(PAUSE_MS / 1000):
+                return
+
+    writer = threading.Thread(target=write, daemon=True)
+    writer.start()
+    while not stop.exists():
+        # kafka-python 3.0 never takes an assignment that arrives between two polls. So a poll lasts until it has records.
+        consumer.poll(LONG_POLL_MS)
+    has_read.set()
+    writer.join()
     consumer.close()
     producer.close()
 

@@ -73,6 +73,12 @@ def test_it(kafkalab, kafkalab_session, client):
         assert consumer.poll(60).error()
         consumer.close()
     assert False
+
+@pytest.fixture
+def broken(kafkalab):
+    raise RuntimeError
+
+def test_setup(broken): ...
 """
 
 
@@ -114,7 +120,8 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
 
 def test_a_failed_test_is_told_its_own_findings(tmp_path: Path) -> None:
     printed = run_pytest(tmp_path, FINDINGS, "-o", "kafkalab_recordings=kept")
-    assert len(list((tmp_path / "kept").iterdir())) == 4, printed
+    assert len(list((tmp_path / "kept").iterdir())) == 5, printed
+    assert re.search(r"^recording: kafkalab open .*test_setup-", printed, re.MULTILINE), printed
     reports = re.split(r"_+ test_it\[(.*?)\] _+", printed)[1:]
     assert reports[::2] == ["first", "second"], printed
     for client, report in zip(reports[::2], reports[1::2], strict=True):
