@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any, Final, Literal, get_args
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer
-from confluent_kafka.admin import AdminClient
+from confluent_kafka.admin import AdminClient, ConfigResource, ResourceType  # type: ignore[attr-defined]
 from confluent_kafka.cimpl import NewTopic
 
 from kafkalab.engine.client.security import PLAINTEXT, ClientSecurity
@@ -65,6 +65,14 @@ class _Run:
     def note_error(self, reason: str) -> None:
         """The error stays on show after the cluster has recovered, so it begins with its time."""
         self.last_error = f"{time.strftime('%H:%M:%S')} · {reason}"
+
+
+def _topic_config(admin: AdminClient, broker_id: int) -> dict[str, str]:
+    """With three replicas, acks=all should mean two of them. With fewer, that would stop all writes when one broker fails."""
+    broker = ConfigResource(ResourceType.BROKER, str(broker_id))
+    defaults = admin.describe_configs([broker], request_timeout=ADMIN_TIMEOUT_S)[broker].result(ADMIN_TIMEOUT_S + 1.0)
+    is_weak = int(defaults["default.replication.factor"].value) >= 3 and defaults["min.insync.replicas"].value == "1"
+    return {"min.insync.replicas": "2"} if is_weak else {}
 
 
 class Workload:
@@ -202,10 +210,12 @@ class Workload:
         """Create the topic before the consumers need it; False when the traffic is stopped before that."""
         with AdminClient({**self._client_settings(run), "client.id": PRODUCER_CLIENT_ID}, logger=_librdkafka_log) as admin:
             while not run.stopping.is_set():
-                topic = NewTopic(self._topic, num_partitions=self._partitions, replication_factor=-1)
-                future = admin.create_topics([topic], request_timeout=ADMIN_TIMEOUT_S)[self._topic]
                 try:
-                    future.result(ADMIN_TIMEOUT_S + 1.0)
+                    metadata = admin.list_topics(timeout=ADMIN_TIMEOUT_S)
+                    if self._topic not in metadata.topics:
+                        config = _topic_config(admin, metadata.controller_id)
+                        topic = NewTopic(self._topic, num_partitions=self._partitions, replication_factor=-1, config=config)
+                        admin.create_topics([topic], request_timeout=ADMIN_TIMEOUT_S)[self._topic].result(ADMIN_TIMEOUT_S + 1.0)
                 except KafkaException as e:
                     error = e.args[0]
                     if error.code() == KafkaError.TOPIC_ALREADY_EXISTS:

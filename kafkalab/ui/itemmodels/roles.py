@@ -23,6 +23,8 @@ NameRole: Final = int(Qt.ItemDataRole.UserRole) + 16
 """Whether the text is a name, which is elided in the middle."""
 RemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 17
 """The end of the text that follows a name, such as its state. It is left out before the name is shortened."""
+BriefRemarkRole: Final = int(Qt.ItemDataRole.UserRole) + 18
+"""What replaces a remark that has no room; empty if that is cut instead."""
 SortRole: Final = int(Qt.ItemDataRole.UserRole) + 15
 """The value by which a column sorts."""
 

@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from PySide6.QtCore import QAbstractItemModel, QModelIndex, QObject, Qt
 
-from kafkalab.ui.itemmodels.roles import NO_PARENT, ColourRole, GlyphRole, Index, LinkRole, NameRole, RemarkRole, ToneRole
+from kafkalab.ui.itemmodels.roles import NO_PARENT, BriefRemarkRole, ColourRole, GlyphRole, Index, LinkRole, NameRole, RemarkRole, ToneRole
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
@@ -41,6 +41,7 @@ class _Face:
     colour: int | None = None
     tip: str = ""
     remark: str = ""  # at the right end of the row
+    brief_remark: str = ""
 
 
 @dataclass(slots=True, eq=False)
@@ -197,7 +198,14 @@ class SidebarModel(QAbstractItemModel):
         if node.logs is not None and node.logs.total:
             words += f" {100 * node.logs.done // node.logs.total} %"
             tip = logs_words(node.logs)
-        return _Face(node.link, node.name, tone=Tone.TEXT if sign.tone is Tone.OK else sign.tone, tip=tip, remark=words)
+        return _Face(
+            node.link,
+            node.name,
+            tone=Tone.TEXT if sign.tone is Tone.OK else sign.tone,
+            tip=tip,
+            remark=words,
+            brief_remark=sign.word if node.is_down else "",
+        )
 
     def _with_faults(self, face: _Face, node: Node) -> _Face:
         """Add faults of links and clock to the state, which may not show them."""
@@ -305,8 +313,8 @@ class SidebarModel(QAbstractItemModel):
             return face.tone
         if role == NameRole:
             return face.key.kind in _NAMED
-        if role == RemarkRole:
-            return face.remark
+        if role in (RemarkRole, BriefRemarkRole):
+            return face.remark if role == RemarkRole else face.brief_remark
         if role == GlyphRole:
             return face.glyph
         if role == ColourRole:

@@ -27,7 +27,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.why import Question
 from kafkalab.ui.shell.appearance import Appearance
 from kafkalab.ui.shell.inspector import InspectorPanel
-from kafkalab.ui.shell.page_head import Diagnosis, gravest
+from kafkalab.ui.shell.page_head import Diagnosis, two_gravest
 from kafkalab.ui.shell.questions import Order, Questions
 from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.shortcuts import Shortcuts
@@ -281,8 +281,8 @@ class WindowContext(QObject):
             self.tell(tr("{time} is not in the recording.").format(time=format_clock_second(at_ms)))
 
     def diagnose(self, link: Link) -> Diagnosis | None:
-        """What is wrong with a thing: the gravest diagnosis that a feature has."""
-        return gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else None
+        """What is wrong with a thing: the gravest diagnoses that features have."""
+        return two_gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else None
 
     def order(self, asked: Call) -> None:
         """Carry out a command, after its question if it has one."""

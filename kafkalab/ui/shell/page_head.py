@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
 
@@ -38,6 +38,8 @@ class Diagnosis:
     cause: str = ""
     actions: tuple[NoticeAction, ...] = ()
     tone: Tone = Tone.WARN
+    second: Diagnosis | None = None
+    """Another trouble of the same thing, shown below with its own buttons."""
 
     @classmethod
     def of_notice(cls, notice: Notice | None) -> Diagnosis | None:
@@ -63,6 +65,13 @@ class Diagnosis:
 def gravest(*diagnoses: Diagnosis | None) -> Diagnosis | None:
     """The first of those with the gravest tone."""
     return min(filter(None, diagnoses), key=lambda one: (one.tone is not Tone.ERROR, one.tone is not Tone.WARN), default=None)
+
+
+def two_gravest(*diagnoses: Diagnosis | None) -> Diagnosis | None:
+    """The gravest, with the next unless that is a remark: a loss must not hide the fault that still lasts, nor the other way round."""
+    first = gravest(*diagnoses)
+    second = gravest(*(one for one in diagnoses if one is not first))
+    return replace(first, second=second) if first is not None and second is not None and second.tone in MARKS else first
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +149,7 @@ class DiagnosisBox(QWidget):
 
     action_requested = Signal(object)  # NoticeAction
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_second: bool = False) -> None:
         super().__init__()
         self.shown: Diagnosis | None = None
         self._box = QFrame()
@@ -155,7 +164,11 @@ class DiagnosisBox(QWidget):
             line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
             lines.addWidget(line)
         hbox(self._mark, (lines, 1), self._buttons, on=self._box, margins=(DOCK_PADDING, 9, DOCK_PADDING, 9), spacing=12)
-        vbox(self._box, on=self, margins=(DOCK_PADDING, 6, DOCK_PADDING, 6))
+        column = vbox(self._box, on=self, margins=0 if is_second else (DOCK_PADDING, 6, DOCK_PADDING, 6), spacing=4)
+        self._second = None if is_second else DiagnosisBox(is_second=True)
+        if self._second is not None:
+            self._second.action_requested.connect(self.action_requested)
+            column.addWidget(self._second)
         self.hide()
 
     def show_diagnosis(self, found: Diagnosis | None) -> None:
@@ -164,6 +177,8 @@ class DiagnosisBox(QWidget):
         if found == before:
             return
         self.setVisible(found is not None)
+        if self._second is not None:
+            self._second.show_diagnosis(None if found is None else found.second)
         if found is None:
             return
         if before is None:

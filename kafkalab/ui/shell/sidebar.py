@@ -6,10 +6,10 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from PySide6.QtCore import QModelIndex, QPoint, QRect, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QColor, QFont, QPainter, QPolygon
+from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPolygon
 from PySide6.QtWidgets import QAbstractItemView, QLineEdit, QStyle, QStyleOptionViewItem, QTreeView, QWidget
 
-from kafkalab.ui.itemmodels.roles import ColourRole, GlyphRole, Index, LinkRole, RemarkRole, ToneRole
+from kafkalab.ui.itemmodels.roles import BriefRemarkRole, ColourRole, GlyphRole, Index, LinkRole, RemarkRole, ToneRole
 from kafkalab.ui.itemmodels.sidebar import TOPICS, Place, SidebarModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet
@@ -34,6 +34,14 @@ SHIFT: Final = 6
 """Pixels added to Qt's indentation."""
 _LEFT: Final = int(Qt.AlignmentFlag.AlignVCenter)
 _RIGHT: Final = _LEFT | int(Qt.AlignmentFlag.AlignRight)
+
+
+def fit_remark(index: Index, mark: str, metrics: QFontMetrics, room: int) -> str:
+    """The end of a row. A node that is down keeps its state whole, and loses the time."""
+    remark = f"{mark} {index.data(RemarkRole)}".strip()
+    if metrics.horizontalAdvance(remark) > room and (brief := index.data(BriefRemarkRole)):
+        remark = f"{mark} {brief}".strip()
+    return fit_sentence(remark, metrics, room)
 
 
 class _Tree(QTreeView):
@@ -102,7 +110,7 @@ class _Rows(TextDelegate):
         area.adjust(GLYPH_WIDTH if topic is not None or index.data(GlyphRole) else 0, 0, 0, 0)
         metrics, state = painter.fontMetrics(), mark or tone
         room = max(area.width() * 2 // 5, area.width() - metrics.horizontalAdvance(index.data()) - 8)
-        remark = fit_sentence(f"{MARKS.get(state, '') if mark else ''} {index.data(RemarkRole)}".strip(), metrics, room)
+        remark = fit_remark(index, MARKS.get(state, "") if mark else "", metrics, room)
         painter.setPen(QColor(theme.tone(state) if state in MARKS else theme.muted))
         painter.drawText(area, _RIGHT, remark)
         painter.setPen(QColor(theme.muted if tone in (Tone.MUTED, Tone.OFF) else theme.text))

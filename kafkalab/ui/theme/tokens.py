@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-# No red, orange or yellow: those hues mean a state. A name always stands beside the colour.
-TOPIC_COLOURS: Final = ("#0072B2", "#009E73", "#CC79A7", "#56B4E9", "#7A5CC7", "#7FD1C7", "#5F7488")
+# No red, pink, orange or yellow: those hues mean a state. A name always stands beside the colour.
+TOPIC_COLOURS: Final = ("#0072B2", "#009E73", "#8DB255", "#56B4E9", "#7A5CC7", "#7FD1C7", "#5F7488")
 BROKER_COLOURS: Final = ("#56B4E9", "#B9A3F0", "#4CC3A5", "#D993BA", "#A9B8C6")
 DARK_INK: Final = "#101318"
 LIGHT_INK: Final = "#ffffff"

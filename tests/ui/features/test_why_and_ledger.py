@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QSettings, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry import ledger as lg
+from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
+from kafkalab.ui.features.findings.feature import FINDINGS
 from kafkalab.ui.features.why.panel import WhyPanel
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
@@ -23,6 +28,7 @@ from tests.support.window import telemetry_samples as samples
 from tests.support.window.accessibility import obstacles
 from tests.support.window.pictures import failover_of
 from tests.support.window.rewinding import feed, hand_fed_window
+from tests.ui.model.test_findings import finding
 from tests.ui.window.fakes import NotingHost, NotingTraffic
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
@@ -114,6 +120,45 @@ def test_a_loss_is_shown_everywhere_until_it_is_dismissed(window: MainWindow, qt
     lose(window, 7, limits=("unreported",))
     assert button(window.top_bar, "7 records lost") and box.shown.cause.endswith("There may be more.")
     assert tab.counts.tiles["lost"].number.whole_text() == "at least 7" and "7 records" in chain(window)[0]
+
+
+def test_a_loss_leaves_the_mending_of_the_fault_at_hand(window: MainWindow) -> None:
+    window.context.show_link(Link.topic("orders"))
+    lose(window, 5)
+    box, asked = window.stage.diagnosis, []
+    assert "not in the leader's log" in box.shown.headline and "under-replicated" in box.shown.second.headline
+    box.action_requested.connect(asked.append)
+    QApplication.processEvents()
+    button(box, "Restart broker 2").click()
+    button(box, "Dismiss").click()
+    window.refresh()
+    assert [one.action for one in asked] == ["restart", "ledger.dismiss"]
+    assert "under-replicated" in box.shown.headline and box.shown.second is None
+
+
+def test_a_hint_is_not_counted_and_gives_way_to_an_error(window: MainWindow) -> None:
+    model, box = window.cluster, window.stage.diagnosis
+    hint = replace(finding("acks-all-one-replica"), client_id=PRODUCER, severity="hint", text="A hint.")
+    window.apply(model.apply([], {FindingsKey(): FindingsLevel(findings=(hint,))}, 0, model.now_ms + 1))
+    producer = next(one for one in model.clients.values() if PRODUCER in one.client_ids)
+    window.context.show_link(producer.link)
+    window.refresh()
+    assert box.shown.headline == "A hint." and not window.stage.pages[FINDINGS].remark()
+    error = GivenError(
+        error="NOT_LEADER_OR_FOLLOWER",
+        api="Produce",
+        subject="orders-1",
+        message="",
+        numbers=(),
+        first_ms=model.now_ms,
+        last_ms=model.now_ms,
+    )
+    key = next(iter(producer.connections))
+    window.apply(
+        model.apply([], {key: replace(model.connections[key].level, errors=(error,), last_error=error.error)}, 0, model.now_ms + 1)
+    )
+    window.refresh()
+    assert "NOT_LEADER_OR_FOLLOWER" in box.shown.headline and box.shown.tone is Tone.MUTED
 
 
 def test_a_loss_that_grows_has_one_row_and_a_chain_stays_whole_in_the_past(qtbot: QtBot, tmp_path: Path) -> None:

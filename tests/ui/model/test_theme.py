@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from PySide6.QtGui import QColor
 
 from kafkalab.ui.language import trn
 from kafkalab.ui.theme import formats
@@ -43,6 +44,17 @@ def test_high_contrast_meets_wcag_aaa(theme: Theme) -> None:
 @pytest.mark.parametrize("fill", TOPIC_COLOURS)
 def test_chips_can_be_read(fill: str) -> None:
     assert contrast(ink_on(fill), fill) >= TEXT_MIN
+
+
+@pytest.mark.parametrize("fill", TOPIC_COLOURS)
+def test_no_topic_has_nearly_the_hue_of_lost_records(fill: str) -> None:
+    for theme in (DARK, LIGHT):
+        assert 60 < (QColor(fill).hue() - QColor(theme.error).hue()) % 360 < 300
+
+
+def test_a_line_does_not_break_between_a_number_and_its_unit() -> None:
+    bound = formats.with_units_bound("50 % in 6 d 23 h, or at 1.07 GB. 3 segments")
+    assert bound.replace("\u00a0", "_") == "50_% in 6_d 23_h, or at 1.07_GB. 3 segments"
 
 
 @pytest.mark.parametrize("fill", BROKER_COLOURS)

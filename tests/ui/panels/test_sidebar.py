@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtGui import QFont, QFontMetrics
 from PySide6.QtTest import QAbstractItemModelTester
 from pytestqt.qtbot import QtBot
 
@@ -12,7 +13,7 @@ from kafkalab.ui.itemmodels.roles import GlyphRole, LinkRole, RemarkRole, ToneRo
 from kafkalab.ui.itemmodels.sidebar import CLIENTS, NODES, TOPICS, Place, SidebarModel
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.shell.sidebar import Sidebar
+from kafkalab.ui.shell.sidebar import Sidebar, fit_remark
 from kafkalab.ui.theme.formats import format_count
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
@@ -38,6 +39,9 @@ def test_everything_is_listed(qtbot: QtBot, model: ClusterModel, broken: SampleC
     killed = tree.index(1, 0, tree.section_index(NODES))
     assert killed.data(ToneRole) == "error"
     assert killed.data(LinkRole) == Link.node(2)
+    metrics = QFontMetrics(QFont())
+    whole = metrics.horizontalAdvance("✕ killed 4 s ago")
+    assert [fit_remark(killed, "✕", metrics, room) for room in (whole + 2, whole - 2)] == ["✕ killed 4 s ago", "✕ killed"]
     tree.refresh(model.now_ms + 125_000)
     assert _texts(tree, tree.section_index(NODES))[1] == "broker 2, killed 2 min ago"
 

@@ -12,7 +12,7 @@ from confluent_kafka import KafkaError, KafkaException
 
 from kafkalab import Lab
 from kafkalab.engine.telemetry.hub import HubSubscription
-from kafkalab.engine.telemetry.levels import ConnectionLevel
+from kafkalab.engine.telemetry.levels import ConnectionLevel, TopicKey
 from kafkalab.workload import traffic
 from kafkalab.workload.status import WorkloadStatus
 from kafkalab.workload.traffic import PRODUCER_CLIENT_ID, Workload
@@ -121,7 +121,8 @@ def test_records_flow_through_a_real_cluster_and_to_three_members() -> None:
         assert workload.close(30)
         status = workload.status()
         assert status.failed == 0 and not status.running
-        assert not [str(finding) for finding in lab.findings() if finding.is_warning]
+        assert not [str(finding) for finding in lab.findings() if finding.is_warning or finding.kind == "acks-all-one-replica"]
+        assert lab.hub.levels()[TopicKey("orders")].min_insync_replicas == 2
         # The connections are closed at once, without waiting for the garbage collector.
         while any(isinstance(level, ConnectionLevel) and level.client_id == PRODUCER_CLIENT_ID for level in lab.hub.levels().values()):
             assert reader.wait_changed(30), "the producer's connections stay open"

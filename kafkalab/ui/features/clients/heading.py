@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.client_entries import ClientEntry, newest_error
@@ -43,22 +44,23 @@ def client_heading(context: WindowContext, entry: ClientEntry | None) -> Heading
     cluster = context.cluster
     records = diagnose_records(context, Scope(client_ids=frozenset({entry.key.client_id})))
     state = tr("connected") if entry.connections else tr("left {ago}").format(ago=format_ago(cluster.now_ms - entry.gone_ms))
-    finding = Diagnosis.of_finding(of_client(cluster, [entry.key.client_id], entry.group_id))
-    found = gravest(
-        finding, _of_error(entry.key.client_id, entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms), records
-    )
+    finding = of_client(cluster, [entry.key.client_id], entry.group_id)
+    error = _of_error(entry.key.client_id, entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms)
+    found = gravest(_of_warning(finding), error, records) or Diagnosis.of_finding(finding)
     return Heading(entry.title, (state, activity_words(entry), entry.software), found)
 
 
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
-    """A client's finding, or else the error that a broker has given to it in the last minute."""
+    """A client's warning, or else the error that a broker has given to it in the last minute. A hint is left to its heading."""
     client = cluster.clients[link.name]
     levels = [cluster.connections[key].level for key in client.connections if key in cluster.connections]
     given = newest_error(levels)
     client_id = next((level.client_id for level in levels if given in level.errors), "")
-    return gravest(
-        Diagnosis.of_finding(of_client(cluster, client.client_ids, client.group_id)), _of_error(client_id, given, cluster.now_ms)
-    )
+    return gravest(_of_warning(of_client(cluster, client.client_ids, client.group_id)), _of_error(client_id, given, cluster.now_ms))
+
+
+def _of_warning(finding: Finding | None) -> Diagnosis | None:
+    return Diagnosis.of_finding(finding) if finding is not None and finding.is_warning else None
 
 
 def _of_error(client_id: str, given: GivenError | None, now_ms: float) -> Diagnosis | None:

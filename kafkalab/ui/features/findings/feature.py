@@ -57,7 +57,7 @@ def install(context: WindowContext) -> None:
         return Heading(tr("Findings"), [*facts, tr("{count} over").format(count=format_count(over)) if over else ""])
 
     def count() -> str:
-        return format_count(len(now)) if (now := standing(cluster)) else ""
+        return format_count(warnings) if (warnings := sum(one.is_warning for one in standing(cluster))) else ""
 
     def diagnose(link: Link) -> Diagnosis | None:
         if link.name not in (REQUESTS, FINDINGS):
