@@ -75,3 +75,8 @@ def test_the_newest_release_has_all_that_is_served_but_three_versions_of_the_nex
 def test_an_unknown_release_is_refused_with_the_nearest(text: str, nearest: str) -> None:
     with pytest.raises(HostError, match=f"The nearest is {nearest};"):
         Lab(kafka_version=text)
+
+
+def test_a_float_is_refused_because_it_loses_a_zero() -> None:
+    with pytest.raises(HostError, match="Give kafka_version as text"):
+        Lab(kafka_version=3.10)
