@@ -71,6 +71,8 @@ class Lab(LocalCluster):
     ) -> None:
         check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir)
         check_types(HostError, bool, record_contents=record_contents)
+        if isinstance(kafka_version, float):
+            raise HostError(translatable('Give kafka_version as text, such as "3.9": as a number, 3.10 is the same as 3.1.'))
         super().__init__(
             ClusterOptions(
                 brokers=brokers,
