@@ -49,7 +49,8 @@ class Examiner:
         cluster = self._cluster
         cluster.now_ms = now_ms
         cluster.take_levels(levels)
-        news: list[Seen | Event] = [*self._sampler.take(update, now_ms), *events]
+        # Requests that a node reads together have the same time, and the sort below keeps their order.
+        news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):
                 self._guarded(cluster.take_row, new)

@@ -171,3 +171,19 @@ def test_an_unknown_kind_and_a_lab_without_capture_are_refused() -> None:
         Lab().findings(kind="max-poll")
     with pytest.raises(HostError, match="not captured"):
         Lab(capture_mb=0).findings()
+
+
+def test_requests_that_arrived_together_are_examined_in_their_order() -> None:
+    numbers = []
+
+    class Noting(ClientDiagnosis):
+        kind, apis = "noting", (ApiKey.OFFSET_COMMIT,)
+
+        def on_request(self, seen: Seen) -> None:
+            numbers.append(seen.row.number)
+
+    bench, api = Bench(Noting), int(ApiKey.OFFSET_COMMIT)
+    rows = [(0, n, api, 9, 1.0, 1.0, 1.0, 1.0, bytes(20), b"", 0, (), ()) for n in range(3)]
+    bench.ring.add(CapturedBatch(1, list(pack(connection("reader"), api, Delivery.DELIVERED, ClosingCause.NONE, rows)), {}, {}))
+    bench.at(1)
+    assert numbers == [0, 1, 2]
