@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
+from confluent_kafka import Producer
 from PIL import Image
 from PySide6.QtWidgets import QApplication, QWidget
 
@@ -62,6 +63,36 @@ def show_requests(user: User, folder: Path) -> Steps:
     user.trigger("requests.nodes")
 
 
+def show_loss(user: User, folder: Path) -> Steps:
+    """A leader that is cut off acknowledges five records."""
+    window, cluster = user.session.window, user.session.cluster
+    context = window.context
+    assert not (yield from user.do(call("create_topic", "payments", 1, 3)))
+    yield lambda: (found := cluster.partition("payments", 0)) and found.leader_replica
+    with Producer({"bootstrap.servers": user.session.host.bootstrap_servers, "client.id": "shop", "acks": 1, "log_level": 0}) as producer:
+
+        def write(numbers: range) -> None:
+            for number in numbers:
+                producer.produce("payments", b"payment %d" % number, b"k%d" % number)
+            producer.flush()
+
+        write(range(8))
+        partition = cluster.topics["payments"].partitions[0]
+        yield lambda: partition.high_watermark == 8
+        assert not (yield from user.do(call("isolate", partition.leader)))
+        write(range(8, 13))
+    context.show_link(Link.topic("payments"))
+    yield lambda: (found := window.stage.diagnosis.shown) and "acknowledged" in found.headline
+    context.take_notice_action(next(one for one in window.stage.diagnosis.shown.actions if one.action == "ledger.show"))
+    yield from take(window, folder / "ledger.png")
+    at_ms = cluster.now_ms
+    assert not (yield from user.do(call("heal")))
+    yield after(HISTORY_S / 2)
+    context.show_page(TOPIC, "partitions")
+    context.player.show(at_ms)
+    yield from take(window, folder / "rewound.png")
+
+
 def tour(folder: Path, user: User) -> Steps:
     window, cluster = user.session.window, user.session.cluster
     context = window.context
@@ -104,6 +135,7 @@ def tour(folder: Path, user: User) -> Steps:
     start_page = yield from user.start_page("Default")
     yield from take(start_page, folder / "clusters.png")
     start_page.close()
+    yield from show_loss(user, folder)
 
 
 def main() -> None:
