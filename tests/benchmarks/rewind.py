@@ -2,7 +2,7 @@
 
 python -m tests.benchmarks.rewind
 
-The real program records a minute of its real cluster, in which a client writes to all partitions, a group reads them, and a broker is
+The real program records 20 s of its real cluster, in which a client writes to all partitions, a group reads them, and a broker is
 killed. On a busy machine only the processor times say something.
 """
 
@@ -19,7 +19,7 @@ from tests.benchmarks.window_figures import Steps, run_program, until, until_rea
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
 
-PARTITIONS, JUMPS, HALF_S = 1_000, 40, 30.0
+PARTITIONS, JUMPS, HALF_S = 1_000, 30, 10.0
 
 
 def course(program: DesktopApp) -> Steps:

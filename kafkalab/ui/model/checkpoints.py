@@ -5,12 +5,14 @@ A checkpoint is pickled, because that is the fastest deep copy and its size is e
 
 from __future__ import annotations
 
+import gc
 import io
 import pickle
 from array import array
 from bisect import bisect_left
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import fields
 from functools import cache
 from operator import attrgetter
@@ -26,6 +28,7 @@ from kafkalab.ui.model.timeline.rows import LATE_MAX_MS, TimelineRows
 
 REFERENCE_BYTES: Final = 8
 _new_tuple: Final = tuple.__new__
+_replica_values: Final = attrgetter(*(one.name for one in fields(Replica)))
 
 
 class _Rows(NamedTuple):
@@ -40,10 +43,22 @@ def _shared(number: int) -> object:
     raise NotImplementedError
 
 
+@contextmanager
+def _without_collections() -> Iterator[None]:
+    """A copy makes tens of thousands of objects that all stay in use until its end: a collection would search them in vain."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
+
+
 @cache
 def _fast_reducer(kind: Any) -> Callable[[Any], object] | None:
     """For the classes of which a large cluster has thousands. Pickle's own way takes them apart by name, at twice the time."""
-    if kind in (Replica, Partition, GroupPartition, Band):
+    if kind in (Partition, GroupPartition, Band):
         values = attrgetter(*(one.name for one in fields(kind)))
         return lambda one: (kind, values(one))
     if kind is array:
@@ -58,11 +73,16 @@ class _Pickler(pickle.Pickler):
         super().__init__(file, pickle.HIGHEST_PROTOCOL)
         self.shared: list[object] = []
         self.references = 0
+        self._facts: dict[object, object] = {}
 
     def reducer_override(self, obj: Any) -> Any:
         kind: Any = type(obj)
         if (reduce := _fast_reducer(kind)) is not None:
             return reduce(obj)
+        if kind is Replica:
+            # Most replicas have equal segments, settings and epochs in objects of their own. Pickle writes an identical one only once.
+            first = self._facts.setdefault
+            return kind, tuple([first((type(one), one), one) if isinstance(one, tuple) else one for one in _replica_values(obj)])
         if kind is TimelineRows:
             # No late event moves or joins the older rows.
             rows = obj.rows
@@ -102,7 +122,8 @@ class Checkpoint:
     def __init__(self, model: ClusterModel, at_ms: float) -> None:
         file = io.BytesIO()
         pickler = _Pickler(file)
-        pickler.dump(model)
+        with _without_collections():
+            pickler.dump(model)
         self.at_ms = at_ms
         self._packed = bytes(cramjam.zstd.compress(file.getbuffer(), level=1))
         self._shared = pickler.shared
@@ -110,5 +131,6 @@ class Checkpoint:
 
     def restore(self) -> ClusterModel:
         """A new model in that state."""
-        model: ClusterModel = _Unpickler(io.BytesIO(cramjam.zstd.decompress(self._packed)), self._shared).load()
+        with _without_collections():
+            model: ClusterModel = _Unpickler(io.BytesIO(cramjam.zstd.decompress(self._packed)), self._shared).load()
         return model

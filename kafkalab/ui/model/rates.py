@@ -71,6 +71,13 @@ class RateMeter:
             self.rate = total * 1000.0 / max(sum(self._spans), 1.0)
         return self.rate
 
+    # A checkpoint of the model copies thousands of meters. Pickle's own way takes them apart by name, at twice the time.
+    def __getstate__(self) -> tuple[float, int, int, list[int], list[float]]:
+        return self.rate, self._counter, self._pending, self._deltas, self._spans
+
+    def __setstate__(self, state: tuple[float, int, int, list[int], list[float]]) -> None:
+        self.rate, self._counter, self._pending, self._deltas, self._spans = state
+
 
 class TimeSeries:
     """The last samples of a value, with their times. In arrays, because a checkpoint of the model copies thousands of series."""
@@ -91,3 +98,9 @@ class TimeSeries:
 
     def __len__(self) -> int:
         return len(self.values)
+
+    def __getstate__(self) -> tuple[int, bytes, bytes]:
+        return self._points_max, self.times_ms.tobytes(), self.values.tobytes()
+
+    def __setstate__(self, state: tuple[int, bytes, bytes]) -> None:
+        self._points_max, self.times_ms, self.values = state[0], array("d", state[1]), array("d", state[2])
