@@ -74,7 +74,7 @@ class Sent:
         if self.is_idempotent:
             self.prints = [((header.producer_id, header.producer_epoch, header.base_sequence), 0)]
         self.origin: tuple[ConnectionId, int, int, int] = (attempt.connection, attempt.number, 0, header.base_timestamp)
-        """Where its first record was first seen: connection, request, position in the batch; and that record's timestamp."""
+        """Where its last record was first seen: connection, request, position in the batch; and that record's timestamp."""
 
     @property
     def size_bytes(self) -> int:
@@ -212,7 +212,7 @@ class Retries:
                 by_connection = waiting.setdefault(one[0] if sent.has_failed else one, {})
                 by_connection.setdefault(sent.attempt.connection, deque()).append(record)
             if found:
-                sent.origin = _origin(found[0][1])
+                sent.origin = _origin(found[-1][1])
         return [record for record in records if len(record) > 1 or record[0][0].has_failed]
 
 
@@ -265,6 +265,7 @@ def _origin(record: _Record) -> tuple[ConnectionId, int, int, int]:
 
 def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[Case]:
     appended = [sent for sent in ordered if sent.attempt.offset >= 0] if records else []
+    is_shuffled = any(sent.attempt.fate is Fate.NO_ANSWER for sent in ordered) if records else False
     at = 0
     while at < len(records):
         record, count = records[at], 1
@@ -277,17 +278,19 @@ def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[Case
                 Copy(
                     sent.attempt._replace(batch=b""),
                     -1 if sent.attempt.offset < 0 else sent.attempt.offset + index,
-                    _overtaker(record, sent, appended),
+                    _overtaker(record, sent, appended, is_shuffled),
                 )
                 for sent, index in record
             )
             yield Case(first.records if first.is_idempotent or first.prints is None else count, first.is_idempotent, copies)
 
 
-def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent]) -> Attempt | None:
+def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffled: bool) -> Attempt | None:
     """The last batch between a record's first attempt and its retry that the producer has made later.
 
     Other connections may be those of another producer with this client id.
+
+    :param is_shuffled: a connection has ended with requests on it, so what a broker has seen first may be a retry, in any order.
     """
     if retry.is_idempotent or retry.attempt.offset < 0:
         return None
@@ -296,6 +299,6 @@ def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent]) -> Attemp
     between = appended[bisect_left(appended, _order(record[0][0]), key=_order) : bisect_left(appended, _order(retry), key=_order)]
     for sent in reversed(between):
         is_later = sent.origin[1:3] > origin[1:3] if sent.origin[0] == origin[0] else sent.origin[3] > origin[3]
-        if is_later and sent.attempt.connection in connections:
+        if is_later and sent.attempt.connection in connections and not (is_shuffled and sent.origin[3] <= origin[3]):
             return sent.attempt._replace(batch=b"")
     return None

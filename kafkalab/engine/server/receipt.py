@@ -105,7 +105,8 @@ class Receipt:
     def _finish(self, connection: Sender, reset: Exception | None) -> None:
         taken = connection.taken_bytes()
         if reset is not None:
-            self.accepted_bytes = min(taken, self.write_ends[0])
+            # Of data that was left unread only the last byte is certain: a client can read one of several answers and then give up.
+            self.accepted_bytes = taken - 1 if isinstance(reset, ConnectionResetError) else min(taken, self.write_ends[0])
             begins, ends = self._aside_bytes
             # One unread answer explains such a reset, and the client's system had accepted all before it.
             is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out

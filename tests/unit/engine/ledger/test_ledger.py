@@ -235,6 +235,29 @@ def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: Fate) -> Non
     assert brokers.summary() == (4, 0, 0, 0, 0)
 
 
+def test_new_records_in_the_batch_of_one_retry_overtake_the_next_retry(brokers: Brokers) -> None:
+    for values in ("a", "b"):
+        brokers.send(values, -1, Fate.ERROR)
+    brokers.send("ac", 0)
+    brokers.send("b", 2)
+    assert brokers.counts.reordered.offsets == [(0, 2)]
+
+
+def test_retries_that_were_seen_first_and_in_reverse_order_do_not_make_the_right_order_wrong(brokers: Brokers) -> None:
+    for connection, values, fate in ((2, "ba", Fate.NO_ANSWER), (3, "ab", Fate.ACKNOWLEDGED)):
+        for index, value in enumerate(values):
+            brokers.send(value, index if connection == 3 else -1, fate, connection=connection, timestamp=ord(value))
+    assert brokers.summary() == (2, 0, 0, 0, 0)
+
+
+def test_the_order_is_open_only_for_a_producer_that_writes_soon_after_an_election(brokers: Brokers) -> None:
+    brokers.lead(2, 1, [], 0)
+    brokers.write(0, 1, epoch=1)
+    brokers.now_ms += writes.FAILOVER_MS
+    brokers.write(1, 2, epoch=1, client="late")
+    assert {name: str(counts.reordered) for name, counts in brokers.counts.producers.items()} == {"shop": "at least 0", "late": "0"}
+
+
 def test_a_retry_behind_a_later_batch_is_reordered_and_retries_in_order_are_not(brokers: Brokers) -> None:
     for values in ("ab", "c"):
         brokers.send(values, -1, Fate.ERROR)

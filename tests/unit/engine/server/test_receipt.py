@@ -11,8 +11,11 @@ from kafkalab.engine.broker.context import ConnectionInfo
 from kafkalab.engine.server.receipt import Receipt
 
 
-@pytest.mark.parametrize(("is_late", "accepted_bytes"), [(True, 100), (False, 0)])
-def test_a_late_answer_that_is_refused_leaves_the_earlier_one_accepted(is_late: bool, accepted_bytes: int) -> None:
+@pytest.mark.parametrize(
+    ("error", "is_late", "accepted_bytes"),
+    [(BrokenPipeError(), True, 100), (BrokenPipeError(), False, 0), (ConnectionResetError(), False, 199)],
+)
+def test_two_answers_and_a_reset(error: OSError, is_late: bool, accepted_bytes: int) -> None:
     info = ConnectionInfo(1, "PLAINTEXT", "127.0.0.1", 1)
     connection: Any = SimpleNamespace(info=info, transport=None, taken_bytes=lambda: info.stats.bytes_out)
     receipt = Receipt()
@@ -21,5 +24,5 @@ def test_a_late_answer_that_is_refused_leaves_the_earlier_one_accepted(is_late: 
             receipt.answering_late(connection)
         info.stats.bytes_out += 100
         receipt.write_ends = (*receipt.write_ends[1:], info.stats.bytes_out)
-    receipt.closed(connection, None, ConnectionResetError())
+    receipt.closed(connection, None, error)
     assert (receipt.accepted_bytes, receipt.delivered_bytes(connection)) == (accepted_bytes, 0)
