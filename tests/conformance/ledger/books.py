@@ -1,0 +1,67 @@
+"""What the clients' own books and a full read of the log say. Nothing here knows how the ledger counts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+Place = tuple[int, int]
+"""Partition and offset."""
+Counts = dict[str, list[Place]]
+"""By the name of the count."""
+
+
+class Copy(NamedTuple):
+    """A numbered record at one place."""
+
+    client_id: str
+    number: int
+    partition: int
+    offset: int
+
+    @property
+    def place(self) -> Place:
+        return self.partition, self.offset
+
+
+def of_producer(acknowledged: Sequence[Copy], log: Iterable[Copy]) -> Counts:
+    """The places in each count of one producer, from its acknowledgements and its records in the log, in the log's order."""
+    first: dict[int, Copy] = {}
+    highest: dict[int, int] = {}
+    duplicated, reordered = [], []
+    for copy in log:
+        if copy.number in first:
+            duplicated.append(copy.place)
+            continue
+        first[copy.number] = copy
+        if copy.number < highest.get(copy.partition, -1):
+            reordered.append(copy.place)
+        else:
+            highest[copy.partition] = copy.number
+    numbers = {copy.number for copy in acknowledged}
+    return {
+        "acknowledged": [copy.place for copy in acknowledged],
+        "lost": [copy.place for copy in acknowledged if copy.number not in first],
+        "duplicated": duplicated,
+        "reordered": reordered,
+        "in_doubt": [copy.place for number, copy in first.items() if number not in numbers],
+    }
+
+
+def with_unread_answers(counts: Counts, unread: Sequence[Place]) -> Counts:
+    """A producer's counts if it had read the successes for these places."""
+    return {
+        **counts,
+        "acknowledged": [*counts["acknowledged"], *unread],
+        "lost": [*counts["lost"], *(place for place in unread if place not in counts["in_doubt"])],
+        "in_doubt": [place for place in counts["in_doubt"] if place not in unread],
+    }
+
+
+def of_group(received: Mapping[Copy, int], log: Iterable[Copy]) -> Counts:
+    """The places in each count of a group that began at offset 0 and has read to the end, from how often it received each record."""
+    return {
+        "fetched_again": [copy.place for copy in (Counter(received) - Counter(received.keys())).elements()],
+        "skipped": [copy.place for copy in log if copy not in received],
+    }
