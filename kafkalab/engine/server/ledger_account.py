@@ -131,7 +131,9 @@ class LedgerAccount:
         if self._is_closed:
             return
         self._is_closed = True
-        self._is_broken = self._connection.receipt.is_reset or not is_by_client
+        # Answers that were held back for long may have left only when the client had given up on them.
+        was_late = any(number <= self._doubted_number for _, number, _, _ in (*self._last_answers, *self._answers))
+        self._is_broken = self._connection.receipt.is_reset or not is_by_client or was_late
         if not (self._is_broken or self._has_failed or self._connection.request or self._connection.receipt.has_unsent):
             self._fold()
             self._draft.part(self._connection.client_id, () if self._answers else self._lanes)
@@ -177,7 +179,7 @@ class LedgerAccount:
             self._answers.append((0, self._stats.requests, now_ms, unanswered))
             self._fold()
         for _, number, answered_ms, results in self._last_answers if self._is_broken else ():
-            if answered_ms >= now_ms - LAST_ANSWERS_MS:
+            if answered_ms >= now_ms - LAST_ANSWERS_MS or number <= self._doubted_number:
                 self._report_all(results, number, Fate.UNCONFIRMED, answered_ms)
         self._last_answers.clear()
 

@@ -18,7 +18,7 @@ from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.record.batch import Record, build_batch
 from kafkalab.testing.defaults import TEST_SETTINGS
-from tests.support.clients.wire import Wire, produce
+from tests.support.clients.wire import METADATA, Wire, produce
 from tests.support.waiting import wait_for
 
 
@@ -93,6 +93,20 @@ def test_the_success_of_a_later_sequence_number_stands_for_a_retry(lab: Lab, top
             api_key, version, body = produce(topic, b"")
             wire.ask((api_key, version, {**body, "topic_data": [{"name": topic, "partition_data": [{"index": 0, "records": batch}]}]}))
         assert summary(lab.ledger(topic)) == expected
+
+
+@pytest.mark.thorough
+def test_an_answer_that_a_link_delivers_after_the_client_has_given_up_is_taken_back_by_the_retry(lab: Lab, topic: str) -> None:
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.ask(METADATA)
+        lab.cut(1, "clients")
+        wire.send(produce(topic, b"a"))
+        wait_for(lambda: lab.ledger(topic).in_doubt == 1, "the doubt")
+        lab.heal()
+        assert wire.receive()
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.ask(produce(topic, b"a"))
+    wait_for(lambda: summary(lab.ledger(topic)) == (1, 0, 1, 0, 0), "the duplicate")
 
 
 def test_records_without_an_answer_are_in_doubt_and_an_order_says_so(lab: Lab, topic: str) -> None:
