@@ -1796,6 +1796,10 @@
   <context>
     <name>kafkalab/engine/cluster/lab.py</name>
     <message>
+      <source>Give kafka_version as text, such as "3.9": as a number, 3.10 is the same as 3.1.</source>
+      <translation>kafka_version은 "3.9"처럼 문자열로 지정하세요. 숫자로는 3.10이 3.1과 같습니다.</translation>
+    </message>
+    <message>
       <source>the script</source>
       <translation>스크립트</translation>
     </message>
@@ -3776,6 +3780,10 @@
       <translation>{path} 경로에 녹화가 아닌 파일이 있습니다. 다른 이름을 선택하세요.</translation>
     </message>
     <message>
+      <source>{path} is the recording of a cluster that runs. Choose another name.</source>
+      <translation>{path} 파일은 실행 중인 클러스터의 녹화입니다. 다른 이름을 선택하세요.</translation>
+    </message>
+    <message>
       <source>{path} cannot be written: {reason}.</source>
       <translation>{path}에 쓸 수 없습니다: {reason}.</translation>
     </message>
@@ -4807,6 +4815,10 @@
     <message>
       <source>the log's start passed them</source>
       <translation>로그 시작이 이 레코드를 지나감</translation>
+    </message>
+    <message>
+      <source>they have the offsets of lost records that the group had fetched</source>
+      <translation>그룹이 이미 가져갔다가 유실된 레코드와 오프셋이 같음</translation>
     </message>
     <message>
       <source>an offset beyond them was committed</source>

@@ -576,6 +576,10 @@
       <translation>레코드 삭제</translation>
     </message>
     <message>
+      <source>Clean now</source>
+      <translation>지금 정리</translation>
+    </message>
+    <message>
       <source>Elect unclean</source>
       <translation>언클린 선출</translation>
     </message>

@@ -2133,6 +2133,16 @@
       </translation>
     </message>
     <message>
+      <source>Deletes the records of all segments that have expired.</source>
+      <translation>만료된 모든 세그먼트의 레코드를 삭제합니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>Deletes {n} expired records ({size}).</source>
+      <translation>
+        <numerusform>만료된 레코드 {n}개({size})를 삭제합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
       <source>Compaction deletes all but the latest record of each key.</source>
       <translation>컴팩션은 키마다 최신 레코드만 남기고 삭제합니다.</translation>
     </message>
@@ -2474,12 +2484,6 @@
       <source>{names} cannot finish starting without an active controller.</source>
       <translation>{names}: 활성 컨트롤러가 없어 시작을 마칠 수 없습니다.</translation>
     </message>
-    <message numerus="yes">
-      <source>{count} of {n} controllers still form a quorum.</source>
-      <translation>
-        <numerusform>컨트롤러 {n}개 중 {count}개가 쿼럼을 유지합니다.</numerusform>
-      </translation>
-    </message>
     <message>
       <source>Show it</source>
       <translation>보기</translation>
@@ -2503,6 +2507,16 @@
     <message>
       <source>This machine is too busy: the nodes wait for a processor.</source>
       <translation>이 컴퓨터가 너무 바쁩니다: 노드가 프로세서를 기다립니다.</translation>
+    </message>
+    <message>
+      <source>A quorum needs {needed} of the {total} voters: no leader can be elected and no topic created.</source>
+      <translation>쿼럼에는 투표자 {total}개 중 {needed}개가 필요합니다. 리더를 선출할 수도, 토픽을 만들 수도 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{count} of {n} controllers still form a quorum.</source>
+      <translation>
+        <numerusform>컨트롤러 {n}개 중 {count}개가 쿼럼을 유지합니다.</numerusform>
+      </translation>
     </message>
     <message>
       <source>{name} is starting: {progress}.</source>

@@ -15,6 +15,8 @@ from kafkalab.engine.simulation.ledger_judge import LAST_REPORTS_MS, differences
 from kafkalab.engine.simulation.producer import SimProducer
 from kafkalab.engine.simulation.world import SimWorld
 
+pytestmark = pytest.mark.expects_warnings
+
 CONFIG = {
     "broker.session.timeout.ms": "2000",
     "broker.heartbeat.interval.ms": "500",

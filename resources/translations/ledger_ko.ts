@@ -1,0 +1,119 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/ledger/feature.py</name>
+    <message>
+      <source>Ledger</source>
+      <translation>원장</translation>
+    </message>
+    <message>
+      <source>Acknowledged records that are not in their leader's log. Click to see them.</source>
+      <translation>확인 응답을 받았지만 리더의 로그에 없는 레코드입니다. 클릭하면 볼 수 있습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records lost</source>
+      <translation>
+        <numerusform>레코드 {n}개 유실</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/ledger/lost_records.py</name>
+    <message>
+      <source>Offset</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>Key</source>
+      <translation>키</translation>
+    </message>
+    <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
+      <source>Lost records</source>
+      <translation>유실된 레코드</translation>
+    </message>
+    <message>
+      <source>Looking in the captured requests…</source>
+      <translation>캡처된 요청에서 찾는 중…</translation>
+    </message>
+    <message>
+      <source>The captured requests do not have these records: the capture was off, has dropped them, or kept only their headers.</source>
+      <translation>캡처된 요청에 이 레코드가 없습니다. 캡처가 꺼져 있었거나, 이미 버렸거나, 헤더만 보관했습니다.</translation>
+    </message>
+    <message>
+      <source>{shown} of {total} lost records, from the captured requests</source>
+      <translation>캡처된 요청에서 찾은 유실 레코드 {total}개 중 {shown}개</translation>
+    </message>
+    <message numerus="yes">
+      <source>The {n} lost records, from the captured requests</source>
+      <translation>
+        <numerusform>캡처된 요청에서 찾은 유실 레코드 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/ledger/tab.py</name>
+    <message>
+      <source>Time</source>
+      <translation>시각</translation>
+    </message>
+    <message>
+      <source>Count</source>
+      <comment>of the ledger</comment>
+      <translation>항목</translation>
+    </message>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Client</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>Cause</source>
+      <translation>원인</translation>
+    </message>
+    <message>
+      <source>Ledger</source>
+      <translation>원장</translation>
+    </message>
+    <message>
+      <source>Log</source>
+      <comment>of a topic</comment>
+      <translation>로그</translation>
+    </message>
+    <message>
+      <source>Requests</source>
+      <translation>요청</translation>
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
+    </message>
+    <message>
+      <source>No record is counted as {count}.</source>
+      <translation>{count} 항목으로 집계된 레코드가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No record was lost, duplicated, reordered or skipped. Those that are appear here with their causes.</source>
+      <translation>유실되거나 중복되거나 순서가 바뀌거나 건너뛴 레코드가 없습니다. 생기면 원인과 함께 여기에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>The requests that wrote {partition} @ {offsets}</source>
+      <translation>{partition} @ {offsets}을(를) 쓴 요청</translation>
+    </message>
+  </context>
+</TS>

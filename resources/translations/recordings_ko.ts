@@ -1,0 +1,128 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/recordings/compare_dialog.py</name>
+    <message>
+      <source>Concerns</source>
+      <translation>대상</translation>
+    </message>
+    <message>
+      <source>What differs</source>
+      <translation>다른 항목</translation>
+    </message>
+    <message>
+      <source>First moment</source>
+      <translation>첫 번째 시점</translation>
+    </message>
+    <message>
+      <source>Second moment</source>
+      <translation>두 번째 시점</translation>
+    </message>
+    <message>
+      <source>Difference</source>
+      <translation>차이</translation>
+    </message>
+    <message>
+      <source>Compare moments</source>
+      <translation>시점 비교</translation>
+    </message>
+    <message>
+      <source>Differences</source>
+      <translation>차이점</translation>
+    </message>
+    <message>
+      <source>the moment on show</source>
+      <translation>표시 중인 시점</translation>
+    </message>
+    <message>
+      <source>the start of the recording</source>
+      <translation>녹화의 시작</translation>
+    </message>
+    <message>
+      <source>now</source>
+      <translation>지금</translation>
+    </message>
+    <message>
+      <source>the end of the recording</source>
+      <translation>녹화의 끝</translation>
+    </message>
+    <message>
+      <source>{time} is not in the recording.</source>
+      <translation>{time} 시점은 녹화에 없습니다.</translation>
+    </message>
+    <message>
+      <source>Leaders, ISRs, assignments, offsets and settings are the same at both moments.</source>
+      <translation>두 시점의 리더, ISR, 할당, 오프셋, 설정이 같습니다.</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} differences</source>
+      <translation>
+        <numerusform>차이 {n}개</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/recordings/feature.py</name>
+    <message>
+      <source>Nothing is recorded yet.</source>
+      <translation>아직 녹화된 내용이 없습니다.</translation>
+    </message>
+    <message>
+      <source>Save recording…</source>
+      <translation>녹화 저장…</translation>
+    </message>
+    <message>
+      <source>Writes the recorded time to a file that opens without a cluster</source>
+      <translation>녹화된 구간을 클러스터 없이 열 수 있는 파일로 저장합니다</translation>
+    </message>
+    <message>
+      <source>Compare moments…</source>
+      <translation>시점 비교…</translation>
+    </message>
+    <message>
+      <source>Time</source>
+      <comment>moving through it</comment>
+      <translation>시간 이동</translation>
+    </message>
+    <message>
+      <source>Lists the leaders, ISRs, assignments, offsets and settings that differ</source>
+      <translation>서로 다른 리더, ISR, 할당, 오프셋, 설정을 나열합니다</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/recordings/save_dialog.py</name>
+    <message>
+      <source>Names, addresses and changed settings are always in the file. Passwords never are.</source>
+      <translation>이름, 주소, 변경된 설정은 항상 파일에 포함됩니다. 비밀번호는 포함되지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Save recording</source>
+      <translation>녹화 저장</translation>
+    </message>
+    <message>
+      <source>Save…</source>
+      <translation>저장…</translation>
+    </message>
+    <message>
+      <source>The recording has {span}, from {start} to {end}.</source>
+      <translation>녹화 길이는 {span}이며, {start}부터 {end}까지입니다.</translation>
+    </message>
+    <message>
+      <source>Include the keys, values and headers of captured records</source>
+      <translation>캡처된 레코드의 키, 값, 헤더 포함</translation>
+    </message>
+    <message>
+      <source>Recordings</source>
+      <translation>녹화</translation>
+    </message>
+    <message>
+      <source>Saving {path}</source>
+      <translation>{path} 저장 중</translation>
+    </message>
+    <message>
+      <source>Saved to {path}</source>
+      <translation>{path}에 저장했습니다</translation>
+    </message>
+  </context>
+</TS>
