@@ -71,14 +71,15 @@ def test_headless_is_small_and_names_what_it_lacks(environment: Environment) -> 
     assert sum(path.stat().st_size for path in files) <= HEADLESS_SIZE_MAX_BYTES
     assert not list(environment.scripts.glob("kafka-*"))
     environment.create_topic()
-    export = ("export", "out.json", "--topic", "a", "--bootstrap-server")
-    environment.run("kafkalab", "exec", "--topic", "a:1", "--", environment.scripts / "kafkalab", *export, "{bootstrap}")
-    (environment.folder / "out.json").unlink()
-    (environment.folder / "text.avsc").write_text('{"type": "string"}', encoding="utf-8")
+    in_cluster = ("exec", "--topic", "a:1", "--", environment.scripts / "kafkalab")
+    topic = ("--topic", "a", "--bootstrap-server", "{bootstrap}")
+    environment.run("kafkalab", *in_cluster, "export", "out.json", *topic)
+    assert (environment.folder / "out.json").exists()
+    (environment.folder / "in.jsonl").write_text('"one"', encoding="utf-8")
     for words, status, remedy in (
         ((), 1, "needs the whole program"),
         (("app", "--attach", "localhost:1"), 1, "needs the whole program"),
-        ((*export, "localhost:1", "--value-format", "text.avsc"), 1, "pip install"),
+        ((*in_cluster, "import", "in.jsonl", *topic, "--value-format", "messagepack"), 1, "pip install"),
         (("console-consumer", "--help"), 1, "pip install confluent-kafka"),
         (("exec", "--secure", "--", sys.executable, "-V"), 125, "[secure]"),
     ):
