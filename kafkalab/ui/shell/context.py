@@ -13,7 +13,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMainWindow, QMenu, QWidget
 
 from kafkalab.ui.bridge.calls import Call
-from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.command_gateway import CommandFailure, CommandGateway, CommandResult
 from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.bridge.player import Player
 from kafkalab.ui.bridge.settings import WindowSettings
@@ -113,6 +113,7 @@ class WindowContext(QObject):
         self._diagnoses: defaultdict[LinkKind, list[Callable[[Link], Diagnosis | None]]] = defaultdict(list)
         self._tab_of: dict[LinkKind, tuple[str, str]] = {}
         self._why_no_page: Callable[[str, str], str] = lambda view, tab: ""
+        self._told_failure: CommandFailure | None = None
         self.appearance.theme_changed.connect(self.theme_changed)
         self.player.jumped.connect(self.moment_changed)
         gateway.why_not = self.registry.why_no_commands = self._why_no_commands
@@ -310,11 +311,16 @@ class WindowContext(QObject):
 
     def tell_failure(self, result: CommandResult) -> None:
         """Show why a command failed, and what to do."""
+        self._told_failure = result.failure
         self.tell(str(result.failure), error=True)
 
     def _command_finished(self, result: CommandResult) -> None:
+        """The message of a failure goes when the same command succeeds."""
+        told, banner = self._told_failure, self.stage.banner
         if result.command.on_result is None and not result.ok:
             self.tell_failure(result)
+        elif result.ok and told is not None and told.tried == result.command.text and banner.text() == str(told):
+            banner.dismiss()
         self.registry.refresh()
 
     def _tell_error(self, text: str) -> None:

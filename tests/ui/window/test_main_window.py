@@ -298,6 +298,13 @@ def test_a_failure_names_the_command(qtbot: QtBot, window: MainWindow, gateway: 
     assert host.refuses in window.stage.banner.text()
 
 
+def test_a_failure_goes_when_the_same_command_succeeds(qtbot: QtBot, window: MainWindow, gateway: CommandGateway, host: NotingHost) -> None:
+    for node_id, host.refuses, is_shown in ((1, "It is stopping.", True), (3, "", True), (1, "", False)):
+        window.selection.select(Link.node(node_id))
+        _asked(qtbot, gateway, window.registry["node.kill"].trigger)
+        assert window.stage.banner.is_error == is_shown
+
+
 def test_context_menus_offer_the_same_actions(window: MainWindow) -> None:
     window.selection.select(Link.node(1))
     menu = window.context_menu(Link.node(1))
