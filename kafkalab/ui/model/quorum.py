@@ -33,6 +33,9 @@ class QuorumTracker:
         member = self._quorum.members.get(event.node_id)
         if member is not None:
             member.cause, member.changed_at_ms = event.cause, event.at_ms
+            # A frame has only a member's last level, and a whole election can fit into one frame.
+            if event.epoch >= member.epoch:
+                member.state, member.epoch, member.leader_id = event.new_state, event.epoch, event.leader_id
             if event.new_state == "prospective" or (event.new_state == "candidate" and event.old_state != "prospective"):
                 member.stood_because = event.cause
             change.parts.add(Part.QUORUM)
@@ -51,7 +54,8 @@ class QuorumTracker:
             # The members report the new epoch a moment later; until then this keeps them consistent. A member that is cut off
             # from the winner does not learn of it.
             for member in members.values():
-                if member.epoch < event.epoch and not self._faults.is_cut(member.node_id, event.node_id):
+                is_behind = member.epoch < event.epoch or (member.node_id, member.epoch) == (event.node_id, event.epoch)
+                if is_behind and not self._faults.is_cut(member.node_id, event.node_id):
                     member.epoch, member.leader_id = event.epoch, event.node_id
                     if not member.is_observer:
                         member.state = "leader" if member.node_id == event.node_id else "follower"

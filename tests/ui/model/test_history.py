@@ -42,6 +42,26 @@ def facts(model: ClusterModel) -> object:
     return list(map(asdict, model.timeline)), model.health.text, model.produce_rate, lags, bands, model.now_ms
 
 
+def test_an_election_within_one_frame_shows_each_role_at_its_time(story: Story) -> None:
+    history, quorum = story.history, story.history.live.quorum
+    begin_ms, epoch, winner = history.end_ms, quorum.epoch, next(one for one in (101, 102) if one != quorum.leader_id)
+    roles = [("prospective", epoch, -1), ("candidate", epoch + 1, -1), ("leader", epoch + 1, winner)]
+    changed = partial(ev.RaftStateChanged, node_id=winner, old_state="", cause="")
+    events: list[ev.Event] = [
+        changed(at_ms=begin_ms + 10 * number, new_state=state, epoch=its_epoch, leader_id=leader_id)
+        for number, (state, its_epoch, leader_id) in enumerate(roles, 1)
+    ]
+    events.append(ev.QuorumLeaderElected(at_ms=begin_ms + 40, node_id=winner, epoch=epoch + 1, votes=(winner, 103), cause=""))
+    history.apply(events, {}, 0, begin_ms + 50)
+    played = Replay(history, begin_ms)
+    for event, role in zip(events, roles, strict=False):
+        played.advance(event.at_ms + 5)
+        member = played.model.quorum.members[winner]
+        assert (member.state, member.epoch, member.leader_id) == role
+    played.advance(history.end_ms)
+    assert played.model.quorum.leader_id == quorum.leader_id == winner
+
+
 def test_a_moment_is_the_same_by_a_jump_and_by_playing_and_leaves_the_live_model_alone(story: Story) -> None:
     history, seen = story.history, {}
     story.cluster.kill(2)
