@@ -21,8 +21,10 @@ from kafkalab.ui.shell.docks import INSPECTOR
 from kafkalab.ui.shell.facts import facts_of
 from kafkalab.ui.shell.log_focus import show_log
 from kafkalab.ui.shell.stage import GROUP, TOPIC
+from kafkalab.ui.widgets.log_picture.drawing import heights
 from tests.support.window.accessibility import obstacles
 from tests.support.window.log_samples import even_segments, tell_log
+from tests.support.window.rewinding import LAYOUT_ROUNDS
 from tests.support.window.telemetry_samples import SampleCluster
 from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
@@ -116,6 +118,21 @@ def test_both_pictures_are_exported_as_tables_and_as_shapes(window: MainWindow, 
         assert "billing reads next" in (tmp_path / "log.svg").read_text(encoding="utf-8")
     (position,) = window.findChildren(PositionTab)
     assert position.picture.lanes[0].lane.title == "orders-0"
+
+
+def test_a_position_has_no_room_for_a_part_of_a_lane(window: MainWindow) -> None:
+    window.context.show_link(Link.group("billing"))
+    window.context.show_page(GROUP, "offsets")
+    (position,) = window.findChildren(PositionTab)
+    _, lane_height, others = heights(position.picture.scene)
+    counts = set()
+    for height in range(700, 900, 40):
+        window.resize(1_366, height)
+        for _ in range(LAYOUT_ROUNDS):
+            QApplication.processEvents()
+        counts.add(count := len(position.picture.lanes))
+        assert position.picture.height() == others + count * lane_height
+    assert len(counts) > 1
 
 
 def test_without_topics_the_tab_offers_to_create_one(make_window: MakeWindow, model: ClusterModel) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, cast
 
-from PySide6.QtCore import QAbstractItemModel
+from PySide6.QtCore import QAbstractItemModel, QEvent
 from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
 from kafkalab.ui.features.groups.chosen import ChosenGroup
@@ -30,12 +30,21 @@ class PositionTab(OffsetsTab):
         super().__init__(context, chosen)
         self.panel = LogPanel(context, lambda: Scene() if (group := chosen()) is None else group_scene(context.cluster, group))
         self.picture = self.exported_picture = self.panel.picture
-        _, lane_height, others = heights(Scene())
-        self.picture.setMaximumHeight(others + LANES_IN_SIGHT_MAX * lane_height)
         top = QWidget()
         top.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         vbox(*above_picture(context, "position.above"), self.panel, on=top, margins=(DOCK_PADDING, 10, DOCK_PADDING, 4), spacing=8)
         cast("QVBoxLayout", self.layout()).insertWidget(0, top, 100)
+
+    def event(self, event: QEvent) -> bool:
+        if event.type() in (QEvent.Type.Resize, QEvent.Type.LayoutRequest):
+            self._fit_lanes()
+        return super().event(event)
+
+    def _fit_lanes(self) -> None:
+        """The picture draws only whole lanes, so the rest of its height goes to the table."""
+        _, lane_height, others = heights(Scene())
+        more = max(0, self.height() - self.minimumSizeHint().height()) // lane_height
+        self.picture.setMaximumHeight(others + min(1 + more, LANES_IN_SIGHT_MAX) * lane_height)
 
     def refresh(self) -> None:
         """Show the chosen group."""
