@@ -17,7 +17,7 @@ from kafkalab.ui.model.findings import link_of
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_facts, fit_name
-from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, LinkLabel, announce, label, set_role
@@ -195,6 +195,13 @@ class DiagnosisBox(QWidget):
                 button = LinkLabel(action.label) if action.action in _LINKS else QPushButton(caption(action.label))
                 button.clicked.connect(partial(self._choose, action))
                 self._buttons.addWidget(button)
+
+    def refuse_commands(self, reason: str) -> None:
+        """Disable the buttons that change the cluster, with the reason as their tip. An empty reason enables them."""
+        for button in self.findChildren(QPushButton):
+            if not isinstance(button, LinkLabel):
+                button.setEnabled(not reason)
+                button.setToolTip(visible_lines(reason))
 
     def _choose(self, action: NoticeAction, *_: object) -> None:
         self.action_requested.emit(action)

@@ -73,6 +73,7 @@ class Showing(QObject):
             here = page.key, stage.tab.key
             found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))
         stage.show_diagnosis(found)
+        stage.diagnosis.refuse_commands(context.gateway.why_not())
         offered = [name for name in (*page.buttons, page.primary) if name and not context.registry.restriction(name)]
         stage.head.show_buttons([context.registry[name] for name in offered], page.primary)
         link = context.selection.link

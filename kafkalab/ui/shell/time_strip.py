@@ -5,6 +5,7 @@ Dropped events and the frame rate appear only when they are bad.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Final
 
@@ -31,6 +32,8 @@ SLOW_FRAME_MS: Final = 100.0
 """From this time for a frame on, the user notices that the window lags."""
 DROPPED_TIP: Final = translatable("Events that arrived faster than the window could take them. Rates and offsets are never dropped.")
 FRAMES_TIP: Final = translatable("Frames per second while something moves, and the 99th percentile of the time that a frame takes.")
+_LONG_NAME: Final = re.compile(r"\S{65,}")
+"""A row can name more things than the one that it links to. Kafka's names of errors and most of its settings are shorter."""
 
 Shapes = Sequence[Sequence[tuple[int, int]]]
 """Polygons around the middle of a button."""
@@ -144,7 +147,8 @@ class TimeStrip(QWidget):
             self._glyph.set_text(row.glyph)
             set_role(self._glyph, tone_of(row).value)
             words = " · ".join(filter(None, (row.headline, row.detail)))
-            self.newest.set_text(words.replace(row.link.name, short_name(row.link.name)))
+            words = words.replace(row.link.name, short_name(row.link.name))
+            self.newest.set_text(_LONG_NAME.sub(lambda found: short_name(found[0]), words))
         else:
             for line in (self._time, self._glyph, self.newest):
                 line.set_text("")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QPoint, QSettings, Qt
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication
 from pytestqt.qtbot import QtBot
 
 from kafkalab.app.recording_window import RecordingWindow
@@ -121,6 +121,23 @@ def test_commands_are_off_in_the_past_and_say_why(qtbot: QtBot, scene: Scene) ->
     assert "shows the present" in window.past_bar.sentence.whole_text()
     window.context.show_moment(scene.killed_ms - 60_000)
     assert "not in the recording" in window.stage.banner.text() and scene.player.at_ms == scene.killed_ms
+
+
+def test_a_diagnosis_of_the_past_offers_its_links_but_no_command(scene: Scene) -> None:
+    scene.window.context.show_moment(scene.killed_ms)
+    scene.window.show_link(Link.topic("orders"))
+    scene.window.refresh()
+    buttons = {one.text(): one for one in scene.window.stage.diagnosis.findChildren(QAbstractButton)}
+    assert buttons["Why?"].isEnabled() and not buttons["Restart broker 2"].isEnabled()
+    assert "shows the past" in buttons["Restart broker 2"].toolTip()
+
+
+def test_the_strip_shortens_every_long_name_of_the_newest_event(scene: Scene) -> None:
+    note = FailureNoted(at_ms=scene.cluster.now_ms, node_id=-1, title="x" * 240, detail="what happened")
+    scene.window.history.note(note)
+    feed(scene.window, scene.cluster, 125)
+    scene.window.refresh()
+    assert "x…x" in (text := scene.window.strip.newest.whole_text()) and "x" * 20 not in text and "what happened" in text
 
 
 def test_a_page_comes_back_when_its_thing_exists_again(scene: Scene) -> None:

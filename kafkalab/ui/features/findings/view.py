@@ -63,3 +63,4 @@ class FindingsView(StageView):
 
     def _show_chosen(self) -> None:
         self.box.show_diagnosis(Diagnosis.of_finding(self.panel.current))
+        self.box.refuse_commands(self._context.gateway.why_not())
