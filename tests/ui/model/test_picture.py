@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.engine.telemetry.outlines import EpochStart, TransactionRange, Truncation
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.picture.geometry import Axis, LabelRows, round_up
-from kafkalab.ui.model.picture.lanes import Epoch, Kind, Lane, text_of
+from kafkalab.ui.model.picture.lanes import Epoch, Kind, Lane, cell_words, text_of
 from kafkalab.ui.model.picture.scenes import group_scene, topic_scene
 from kafkalab.ui.model.picture.viewport import Fit, Viewport
 from tests.support.window import telemetry_samples as samples
@@ -220,3 +220,9 @@ def test_the_lanes_name_replicas_that_are_offline_or_eligible() -> None:
 )
 def test_keys_are_text_or_hex(data: bytes, text: str) -> None:
     assert text_of(data) == text
+
+
+def test_an_empty_key_and_a_high_watermark_out_of_sight_are_named(model: ClusterModel) -> None:
+    tell_log(model, 100)
+    assert cell_words(cell(0, key=b"")) == '""'
+    assert [mark.words for mark in scene_of(model).marks if mark.is_urgent and not mark.is_flag] == ["high watermark 100"]

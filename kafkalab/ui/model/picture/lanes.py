@@ -235,5 +235,5 @@ def cell_words(cell: Cell) -> str:
     """What a cell says: its key, or the value of a record without one."""
     if cell.is_marker:
         return tr("commit", "marker") if cell.standing == "commit" else tr("abort", "marker")
-    words = text_of((cell.value or b"")[:KEY_CHARACTERS_MAX] if cell.key is None else cell.key)
+    words = text_of((cell.value or b"")[:KEY_CHARACTERS_MAX]) if cell.key is None else text_of(cell.key) or '""'
     return f"∅ {words}" if cell.is_tombstone else words

@@ -40,7 +40,7 @@ def replica_scene(cluster: ClusterModel, partition: Partition) -> Scene:
         [partial(lanes.__getitem__, row) for row in range(len(lanes))],
         is_one_partition=True,
         epochs=() if main is None else epochs_of(main),
-        marks=[*_offset_marks(partition, partition.high_watermark), *flags],
+        marks=[*_offset_marks(partition, partition.high_watermark, is_urgent=True), *flags],
     )
 
 
@@ -142,10 +142,11 @@ def _flag(group: Group, offset: int) -> Mark:
     return Mark(offset, words, Tone.TEXT, is_urgent=True, is_flag=True)
 
 
-def _offset_marks(partition: Partition, high_watermark: int) -> Iterator[Mark]:
+def _offset_marks(partition: Partition, high_watermark: int, *, is_urgent: bool = False) -> Iterator[Mark]:
+    """:param is_urgent: the high watermark is also named while it is out of sight."""
     stable, start = partition.last_stable_offset, partition.log_start_offset
     if high_watermark >= 0:
-        yield Mark(high_watermark, tr("high watermark {offset}").format(offset=format_offset(high_watermark)), Tone.ACCENT)
+        yield Mark(high_watermark, tr("high watermark {offset}").format(offset=format_offset(high_watermark)), Tone.ACCENT, is_urgent)
     if partition.open_producer_id >= 0 and stable < high_watermark:
         yield Mark(stable, tr("last stable offset {offset}").format(offset=format_offset(stable)), Tone.WARN, partition.is_held_long)
     if start > 0:

@@ -245,7 +245,7 @@ class LogPicture(PaintedView):
         drawing.draw(lanes)
         self._labels = drawing.labels
         for one in self.lanes:
-            area = QRectF(8, one.top - 4, one.axis.left - 16, CELL_HEIGHT + 18)
+            area = QRectF(8, one.top - 4, one.axis.left - 16, CELL_HEIGHT + 22)
             self.regions.add(HitRegion(area, one.lane.link, Shape.TEXT, one.lane.title, partial(str, one.lane.tip)))
         self.setAccessibleDescription("; ".join(f"{one.lane.title}, {one.lane.detail}, {one.lane.figures}" for one in self.lanes))
 
