@@ -122,6 +122,20 @@ def test_a_loss_is_shown_everywhere_until_it_is_dismissed(window: MainWindow, qt
     assert tab.counts.tiles["lost"].number.whole_text() == "at least 7" and "7 records" in chain(window)[0]
 
 
+def test_the_mark_of_a_loss_leads_from_the_log_to_the_ledger_where_one_count_is_chosen(window: MainWindow) -> None:
+    window.context.show_link(Link.topic("orders"))
+    lose(window, 5)
+    assert window.stage.tab.key != "ledger"
+    QTest.mouseClick(button(window.top_bar, "5 records lost"), Qt.MouseButton.LeftButton)
+    assert window.stage.tab.key == "ledger"
+    tiles = window.stage.tab.content().counts.tiles
+    repainted_as: list[bool] = []
+    tiles["lost"].toggled.connect(repainted_as.append)
+    tiles["duplicated"].click()
+    assert repainted_as == [False]
+    assert [kind for kind, tile in tiles.items() if tile.isChecked()] == ["duplicated"]
+
+
 def test_a_loss_leaves_the_mending_of_the_fault_at_hand(window: MainWindow) -> None:
     window.context.show_link(Link.topic("orders"))
     lose(window, 5)

@@ -86,11 +86,14 @@ class LedgerTab(StageView):
         if (scope := self._scope()) != self._kind_scope:
             self._kind, self._kind_scope = "", scope
         for kind, tile in self.counts.tiles.items():
+            # Qt does not repaint a button that loses its check by ceasing to be checkable.
+            if kind != self._kind:
+                tile.setChecked(False)
             tile.setCheckable(kind == self._kind)
             tile.setChecked(kind == self._kind)
         nothing = tr("No record is counted as {count}.").format(count=tr(COUNTS[self._kind].name)) if self._kind else ""
         self._empty.set_sentence(
-            nothing or tr("No record was lost, duplicated, reordered or skipped. Those that are appear here with their causes.")
+            nothing or tr("No record was lost, duplicated, reordered or skipped. Such records would be listed here with their causes.")
         )
         self.panel.set_rows([] if scope is None else self._context.cluster.ledger.entries(scope, self._kind))
         self._show_entry(self.panel.current)
