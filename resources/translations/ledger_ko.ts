@@ -108,7 +108,7 @@
       <translation>{count} 항목으로 집계된 레코드가 없습니다.</translation>
     </message>
     <message>
-      <source>No record was lost, duplicated, reordered or skipped. Those that are appear here with their causes.</source>
+      <source>No record was lost, duplicated, reordered or skipped. Such records would be listed here with their causes.</source>
       <translation>유실되거나 중복되거나 순서가 바뀌거나 건너뛴 레코드가 없습니다. 생기면 원인과 함께 여기에 표시됩니다.</translation>
     </message>
     <message>
