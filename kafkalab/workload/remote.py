@@ -50,11 +50,11 @@ class RemoteWorkload:
             host.call_workload("stop")
 
     def close(self) -> None:
-        """Stop and wait until the clients are closed. If the process is gone, so are they."""
+        """Stop and wait until the clients are closed, unless all brokers are down. If the process is gone, so are they."""
         host, self._made_on, self._running_on = self._made_on, None, None
         if host is not None:
             try:
-                host.call_workload("close")
+                host.close_workload()
             except HostError:
                 if host.is_alive:
                     raise

@@ -370,6 +370,11 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         """The ids of the controllers."""
         return tuple(node_id for node_id, node in self._supervisor.nodes.items() if CONTROLLER in node.plan.roles)
 
+    @property
+    def are_brokers_down(self) -> bool:
+        """Whether every broker is down."""
+        return all(map(self._supervisor.is_down, self.broker_ids))
+
     def describe(self) -> ClusterSnapshot:
         """A snapshot of the cluster."""
         return build_snapshot(

@@ -76,9 +76,8 @@ class HostProcess:
     def close(self) -> None:
         """Stop the traffic, then the nodes in order; returns when it is done, also where another call began it."""
         with self._closing:
-            if self._workload is not None:
-                self._workload.close()
             if self._host is not None:
+                self._close_workload(self._host)
                 self._host.close()
 
     def make_workload(self, address: str) -> None:
@@ -96,6 +95,21 @@ class HostProcess:
         answer = getattr(self._workload, method)(*args)
         self._link.send_status()
         return answer
+
+    def close_workload(self) -> None:
+        """Stop the traffic, and wait until its clients are closed unless all brokers are down."""
+        assert self._host is not None
+        self._close_workload(self._host)
+        self._link.send_status()
+
+    def _close_workload(self, host: ClusterHost) -> None:
+        if self._workload is None:
+            return
+        if host.are_brokers_down:
+            # A consumer tries to commit and to leave its group until its session has expired.
+            self._workload.stop()
+        else:
+            self._workload.close()
 
     def _workload_status(self) -> Any:
         return self._workload.status() if self._workload is not None else None

@@ -290,6 +290,10 @@ class RemoteClusterHost(ForwardedCommands):
         """Call a method of that object."""
         return self._ask("call_workload", method, *args)
 
+    def close_workload(self) -> None:
+        """Stop the traffic, and wait until its clients are closed unless all brokers are down."""
+        self._ask("close_workload")
+
     # --- inside ----------------------------------------------------------------------------------------
 
     def _known(self) -> HostFacts:

@@ -26,6 +26,22 @@ QUICK = {"broker.session.timeout.ms": "1500", "broker.heartbeat.interval.ms": "3
 WAIT_S = 60.0
 
 
+class NotedTraffic:
+    """Made in the child. Its status is the calls that it has got."""
+
+    def __init__(self, bootstrap_servers: str, security: object) -> None:
+        self._calls: list[str] = []
+
+    def stop(self) -> None:
+        self._calls.append("stop")
+
+    def close(self) -> None:
+        self._calls.append("close")
+
+    def status(self) -> list[str]:
+        return list(self._calls)
+
+
 @pytest.fixture
 def host(tmp_path: Path) -> Iterator[RemoteClusterHost]:
     host = RemoteClusterHost(ClusterOptions(brokers=1, controllers=1, data_dir=tmp_path / "data", config=QUICK))
@@ -40,6 +56,17 @@ def test_before_the_start_there_are_no_nodes(host: RemoteClusterHost) -> None:
         _ = host.bootstrap_servers
     with pytest.raises(HostError, match="no node 1"):
         host.kill(1)
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings
+def test_closing_does_not_wait_for_traffic_whose_brokers_are_down(host: RemoteClusterHost) -> None:
+    host.start()
+    host.make_workload(f"{__name__}:NotedTraffic")
+    host.close_workload()
+    host.kill(1)
+    host.close_workload()
+    assert host.workload_status == ["close", "stop"]
 
 
 def test_a_life_of_a_cluster(host: RemoteClusterHost, tmp_path: Path) -> None:
