@@ -199,7 +199,7 @@ class Ledger:
                 key = (partition, named.client_id)
                 if key not in self._retries:
                     self._retries[key] = partition.writes.retries[named.client_id] = Retries()
-                self._retries[key].add(named)
+                self._retries[key].add(named, partition.lineage.leader.at_ms)
                 self._unmatched[key] = None
         for place, offset in report.markers:
             if (partition := self._partition(place)) is not None:

@@ -31,6 +31,10 @@ PRINT_BYTES: Final = 120
 """The memory of an attempt without its batch, and of one decoded record."""
 SETTLED_PRINTS_MAX: Final = 20_000
 """Beyond this, attempts whose records wait for no retry are not matched again."""
+FAILOVER_MS: Final = 10_000.0
+"""A producer that writes so soon after a leader's start may be repeating requests that the last leader has never seen."""
+FRESH_MS: Final = 500.0
+"""A batch that arrives so soon after it was made has not waited for a request's time-out."""
 
 _Print = tuple[Hashable, int]
 """What identifies a record, and its timestamp."""
@@ -128,25 +132,27 @@ class Retries:
         self.is_incomplete = False
         """A batch could not be compared, or was given up while its retry could still come."""
         self.has_broken = False
-        """A connection of a producer without idempotence has broken with requests or answers under way."""
+        """A connection of a producer without idempotence has broken, and requests or answers may have been under way."""
 
     def __bool__(self) -> bool:
         return bool(self._sent)
 
-    def add(self, attempt: Attempt) -> None:
+    def add(self, attempt: Attempt, leader_since_ms: float) -> None:
         """Take an attempt. :meth:`match` has to follow."""
         sent = Sent(attempt)
         if (known := self._sent.get((attempt.connection, attempt.number))) is not None and known.prints is not None:
             sent.prints, sent.attempt = known.prints, attempt._replace(batch=b"")
         self._sent[attempt.connection, attempt.number] = sent
         self.last_ms = max(self.last_ms, attempt.order_ms)
-        self.has_broken |= not sent.is_idempotent and attempt.fate in (Fate.NO_ANSWER, Fate.UNCONFIRMED)
+        is_open = attempt.fate is Fate.NO_ANSWER or (attempt.fate is Fate.UNCONFIRMED and attempt.quiet_end_ms < 0)
+        self.has_broken |= not sent.is_idempotent and (is_open or _may_have_met_last_leader(sent, leader_since_ms))
 
     def match(self, allowance: Allowance) -> None:
         """Work out the cases."""
         ordered = self._ordered()
         self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not Fate.ACKNOWLEDGED for sent in ordered) else []
         self.cases = list(_cases(self._records, ordered))
+        self.has_broken = self.has_broken or _has_outlived_connection(ordered)
         self.size_bytes = sum(sent.size_bytes for sent in ordered)
 
     def close_settled(self) -> list[Case]:
@@ -218,6 +224,21 @@ class Retries:
 
 def _order(sent: Sent) -> tuple[float, ConnectionId, int]:
     return sent.attempt[:3]
+
+
+def _may_have_met_last_leader(sent: Sent, leader_since_ms: float) -> bool:
+    """Whether a batch that follows an election is old enough to have been sent to the last leader first."""
+    at_ms = sent.attempt.at_ms
+    if sent.attempt.leader_epoch <= 0 or at_ms >= leader_since_ms + FAILOVER_MS:
+        return False
+    return not max(leader_since_ms, at_ms - FRESH_MS) < sent.first_timestamp < at_ms + FRESH_MS
+
+
+def _has_outlived_connection(batches: Sequence[Sent]) -> bool:
+    """Whether a batch was made before a quiet connection ended and came afterwards, so that it may have been under way there."""
+    plain = [sent for sent in batches if not sent.is_idempotent]
+    ends = sorted({sent.attempt.quiet_end_ms for sent in plain if sent.attempt.quiet_end_ms >= 0})
+    return bool(ends) and any(bisect_left(ends, sent.first_timestamp) < bisect_left(ends, sent.attempt.at_ms) for sent in plain)
 
 
 class _Timestamps:

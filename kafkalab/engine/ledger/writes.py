@@ -17,8 +17,6 @@ from kafkalab.engine.telemetry.ledger_reports import Place, Written
 STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
 """Of one partition. Older ones stay in the counts as they were last judged."""
-FAILOVER_MS: Final = 10_000.0
-"""A producer that writes so soon after a leader's start may be repeating requests that the last leader has never seen."""
 
 Tally = Counter[tuple[str, str]]
 """Records by client id and name of the count."""
@@ -69,9 +67,6 @@ class PartitionWrites:
         stream = self._streams.get(key)
         if stream is None:
             stream = self._streams[key] = _Stream(*key, node_id, written.is_idempotent)
-            leader = self._lineage.leader
-            if written.leader_epoch and written.acks and not written.is_idempotent and written.runs[2] < leader.at_ms + FAILOVER_MS:
-                self.limits.add((stream.client_id, "broken_connection"))
         stream.last_ms = max(stream.last_ms, written.last_ms)
         added = stream.spans.add(written.runs)
         if len(stream.spans) > spans_max:

@@ -104,6 +104,8 @@ class LedgerAccount:
         self._is_closed = False
         self._is_broken = True
         """Unless the client has closed it in order."""
+        self._quiet_end_ms = -1.0
+        """When it ended, on the wall clock, if no Produce and no answer to one was under way."""
 
     # --- told by the connection ------------------------------------------------------------------
 
@@ -131,9 +133,8 @@ class LedgerAccount:
         if self._is_closed:
             return
         self._is_closed = True
-        # Answers that were held back for long may have left only when the client had given up on them.
-        was_late = any(number <= self._doubted_number for _, number, _, _ in (*self._last_answers, *self._answers))
-        self._is_broken = self._connection.receipt.is_reset or not is_by_client or was_late
+        self._is_broken = self._connection.receipt.is_reset or not is_by_client or self._was_late()
+        self._note_if_quiet()
         if not (self._is_broken or self._has_failed or self._connection.request or self._connection.receipt.has_unsent):
             self._fold()
             self._draft.part(self._connection.client_id, () if self._answers else self._lanes)
@@ -144,6 +145,17 @@ class LedgerAccount:
         elif not self.is_changed:
             self._maybe_detach()
 
+    def _was_late(self) -> bool:
+        """Answers that were held back for long may have left only when the client had given up on them."""
+        return any(number <= self._doubted_number for _, number, _, _ in (*self._last_answers, *self._answers))
+
+    def _note_if_quiet(self) -> None:
+        connection, newest = self._connection, self._answers or self._last_answers
+        if connection.waiting_bytes() or (connection.request is not None and connection.request.api_key is _PRODUCE):
+            return
+        if newest and newest[-1][0] <= connection.receipt.delivered_bytes(connection) and not self._was_late():
+            self._quiet_end_ms = self._draft.clock.now_ms() + self._draft.wall_offset_ms()
+
     # --- asked by the node -----------------------------------------------------------------------
 
     def collect(self, now_ms: float, *, is_last: bool) -> bool:
@@ -151,6 +163,8 @@ class LedgerAccount:
 
         :param is_last: the node ends.
         """
+        if is_last and not self._is_closed:
+            self._note_if_quiet()
         self._fold()
         is_over = is_last or self._is_closed
         self._collect_fetches(is_over=is_over)
@@ -320,7 +334,8 @@ class LedgerAccount:
     ) -> None:
         wall_offset_ms = self._draft.wall_offset_ms()
         facts = (place, self._connection.client_id, acks, fate, "" if error is None else error.name, leader_epoch, offset)
-        self._draft.add_attempt(Attempt(at_ms, self._id, number, *facts, at_ms + wall_offset_ms, answered_ms + wall_offset_ms, records))
+        times = (at_ms + wall_offset_ms, answered_ms + wall_offset_ms)
+        self._draft.add_attempt(Attempt(at_ms, self._id, number, *facts, *times, records, self._quiet_end_ms))
 
     def _errors(self, body: Mapping[str, Any], parts: str, index: str) -> dict[tuple[str, int], Errors]:
         """The partitions with errors in the response to a Produce or a Fetch."""

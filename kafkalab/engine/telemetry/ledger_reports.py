@@ -75,6 +75,8 @@ class Attempt(NamedTuple):
     answered_ms: float
     batch: bytes
     """Only the header where that identifies it, or where the report would grow too large."""
+    quiet_end_ms: float = -1.0
+    """When its connection ended, if that was with no write under way as far as the broker can tell."""
 
 
 class Given(NamedTuple):

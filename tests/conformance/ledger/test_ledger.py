@@ -180,6 +180,17 @@ def test_a_power_loss_loses_what_was_acknowledged_until_then(isolation: Any, cap
 
 
 @pytest.mark.thorough
+def test_the_restart_of_an_idle_producers_leader_leaves_nothing_open() -> None:
+    with Lab(brokers=1, controllers=1, config=TEST_SETTINGS) as lab:
+        lab.create_topic("orders", partitions=1)
+        with Wire(lab.bootstrap_servers, "shop") as wire:
+            wire.ask(produce("orders", b"a"))
+            lab.stop(1)
+        lab.restart(1)
+        assert list(map(str, summary(lab.ledger("orders")))) == ["1", "0", "0", "0", "0"]
+
+
+@pytest.mark.thorough
 @pytest.mark.expects_warnings
 @pytest.mark.parametrize(("is_ours", "expected"), [(True, "2"), (False, "at least 1")])
 def test_only_a_kill_from_outside_leaves_a_gap(is_ours: bool, expected: str) -> None:

@@ -250,12 +250,34 @@ def test_retries_that_were_seen_first_and_in_reverse_order_do_not_make_the_right
     assert brokers.summary() == (2, 0, 0, 0, 0)
 
 
-def test_the_order_is_open_only_for_a_producer_that_writes_soon_after_an_election(brokers: Brokers) -> None:
+@pytest.mark.parametrize(
+    ("made_ms", "arrived_ms", "expected"),
+    [(-1, 10, "at least 0"), (5, 10, "0"), (5, 900, "at least 0"), (900, 10, "at least 0"), (-1, retries.FAILOVER_MS, "0")],
+    ids=["made before", "fresh", "has waited", "wrong clock", "long after"],
+)
+def test_the_order_is_open_only_for_an_old_batch_soon_after_an_election(
+    brokers: Brokers, made_ms: int, arrived_ms: float, expected: str
+) -> None:
+    brokers.now_ms = 1_000
     brokers.lead(2, 1, [], 0)
-    brokers.write(0, 1, epoch=1)
-    brokers.now_ms += writes.FAILOVER_MS
-    brokers.write(1, 2, epoch=1, client="late")
-    assert {name: str(counts.reordered) for name, counts in brokers.counts.producers.items()} == {"shop": "at least 0", "late": "0"}
+    brokers.now_ms = 1_000 + arrived_ms
+    brokers.send("a", 0, epoch=1, timestamp=1_000 + made_ms)
+    assert str(brokers.counts.reordered) == expected
+
+
+@pytest.mark.parametrize(("made_ms", "expected"), [(20, "at least 0"), (21, "0")])
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_connection_that_ends_quietly_leaves_open_only_what_was_made_before(
+    brokers: Brokers, made_ms: int, expected: str, order: int
+) -> None:
+    last = brokers.attempt("a", 0, Fate.UNCONFIRMED, at_ms=10)._replace(quiet_end_ms=20)
+    later = brokers.attempt("b", 1, Fate.ACKNOWLEDGED, connection=2, at_ms=30, timestamp=made_ms)
+    brokers.write(0, 2)
+    first, second = (last, later)[::order]
+    brokers.report(attempts=[first])
+    assert (str(brokers.counts.reordered), str(brokers.counts.in_doubt)) == ("0", "0")
+    brokers.report(attempts=[second])
+    assert (str(brokers.counts.reordered), str(brokers.counts.in_doubt)) == (expected, expected)
 
 
 def test_a_retry_behind_a_later_batch_is_reordered_and_retries_in_order_are_not(brokers: Brokers) -> None:
