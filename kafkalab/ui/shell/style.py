@@ -61,6 +61,7 @@ QFrame[role="banner-error"] {{ border-left: 3px solid {t.error}; }}
 QFrame[role="palette"], QFrame[role="card"] {{ background: {t.panel}; border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; }}
 QPushButton[role="link"] {{ background: transparent; border: none; color: {t.accent}; padding: 0; min-height: 18px; }}
 QPushButton[role="link"]:hover, QPushButton[role="link"]:focus {{ text-decoration: underline; border: none; padding: 0; }}
+QPushButton[role="link"]:disabled {{ color: {t.off}; }}
 QPushButton[role="hint"] {{ background: transparent; border: none; color: {t.muted}; padding: 0 2px; min-height: 20px; }}
 QPushButton[role="hint"]:hover, QPushButton[role="hint"]:focus {{ color: {t.text}; border: none; padding: 0 2px; }}
 QPushButton[role="quiet"] {{ background: transparent; border: none; color: {t.muted}; padding: 0 4px; min-height: 20px; }}

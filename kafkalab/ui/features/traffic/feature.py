@@ -60,7 +60,8 @@ class SampleTraffic(QObject):
         context.notice_handlers["start_workload"] = lambda _: self._start()
 
     def _start(self) -> None:
-        if reason := self._context.registry.restriction("traffic.start") or self._why_no_start():
+        registry = self._context.registry
+        if reason := registry.why_no_commands() or registry.restriction("traffic.start") or self._why_no_start():
             self._context.tell(reason)
         else:
             self._gateway.start_workload()

@@ -1,0 +1,41 @@
+"""Controls that are off in the past look so, and give the past as their reason."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+from PySide6.QtGui import QColor, QPalette
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.widgets.basic import LinkLabel
+from tests.support.window.rewinding import feed, hand_fed_window
+from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
+from tests.ui.window.fakes import NotingHost
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+@pytest.fixture(scope="module")
+def window(qapp: QApplication, tmp_path_factory: pytest.TempPathFactory) -> Iterator[MainWindow]:
+    with hand_fed_window(NotingHost(), tmp_path_factory.mktemp("past")) as made:
+        end_ms = feed(made, SampleCluster(topics=[TopicSpec("orders", 1)]), 2_000, 500)
+        made.context.show_moment(end_ms - 1_000)
+        assert made.context.is_past
+        yield made
+
+
+def test_a_disabled_link_is_grey(window: MainWindow) -> None:
+    link, theme = LinkLabel("Edit…", window), window.context.theme
+    link.ensurePolished()
+    assert link.palette().color(QPalette.ColorGroup.Active, QPalette.ColorRole.ButtonText) == QColor(theme.accent)
+    assert link.palette().color(QPalette.ColorGroup.Disabled, QPalette.ColorRole.ButtonText) == QColor(theme.off)
+
+
+def test_the_map_refuses_sample_traffic_because_of_the_past(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(type(window.gateway), "workload_running", property(lambda _: True))
+    window.context.take_notice_action(NoticeAction("Start sample traffic", "start_workload", Link.cluster()))
+    assert "shows the past" in window.stage.banner.text()
