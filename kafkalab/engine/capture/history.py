@@ -10,7 +10,7 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from kafkalab.engine.capture.packing import CLOSED, unpack
-from kafkalab.engine.capture.retries import Retries
+from kafkalab.engine.capture.retries import RetryFinder
 from kafkalab.engine.capture.row import Row, RowOrigin
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.ring import Cursor, Delivery, RingUpdate, RowChunk
@@ -52,7 +52,7 @@ class RequestHistory:
         self._floors: Mapping[int, int] = {}
         self._topic_names: dict[uuid.UUID, str] = {}
         self._memberships: dict[str, dict[str, set[str]]] = {}
-        self._retries = Retries()
+        self._retries = RetryFinder()
 
     def all_rows(self) -> list[Row]:
         """The finished and the unfinished rows, by arrival."""

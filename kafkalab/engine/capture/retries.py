@@ -13,7 +13,7 @@ ROWS_SEARCHED_MAX: Final = 100
 BATCHES_MAX: Final = 1_000
 
 
-class Retries:
+class RetryFinder:
     """Reads finished Produce rows in their order. Only one leader's offsets are compared, since the next may lack the first batch."""
 
     def __init__(self) -> None:

@@ -38,7 +38,7 @@ class ByteRun(NamedTuple):
     origin: int  # the position of that byte in its file
 
 
-class StoredBatch(NamedTuple):
+class ShownBatch(NamedTuple):
     """What is shown of a batch."""
 
     fields: Sequence[FieldNode]
@@ -46,12 +46,12 @@ class StoredBatch(NamedTuple):
     chosen: FieldNode | None  # the record that was asked for; None if the batch has lost it, or cannot be read
 
 
-def stored_batch(piece: LogPiece, offset: int, say: Voice) -> StoredBatch:
+def stored_batch(piece: LogPiece, offset: int, say: Voice) -> ShownBatch:
     """The first batch of a piece, around the record at an offset. A damaged batch is shown as far as it can be read."""
-    return _Builder(piece, offset, say).build()
+    return _BatchTreeBuilder(piece, offset, say).build()
 
 
-class _Builder:
+class _BatchTreeBuilder:
     def __init__(self, piece: LogPiece, offset: int, say: Voice) -> None:
         assert piece.place is not None, "the piece has a batch"
         self._place: BatchPlace = piece.place
@@ -63,9 +63,9 @@ class _Builder:
         self._runs = [ByteRun(PurePath(self._place.path).name, self._batch, 0, self._place.position)]
         self._records = self._runs[0]
 
-    def build(self) -> StoredBatch:
+    def build(self) -> ShownBatch:
         fields = [self._index_entry(), self._batch_header(), *self._body()]
-        return StoredBatch(fields, self._runs, next((one for one in fields if one.record and one.record.offset == self._offset), None))
+        return ShownBatch(fields, self._runs, next((one for one in fields if one.record and one.record.offset == self._offset), None))
 
     def _add_run(self, title: str, data: bytes, origin: int = 0) -> ByteRun:
         self._runs.append(ByteRun(title, data, self._runs[-1].start + len(self._runs[-1].data), origin))

@@ -8,7 +8,7 @@ from typing import Final, TypeVar
 
 from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.readers import PartitionReaders
-from kafkalab.engine.ledger.retries import Allowance, Retries
+from kafkalab.engine.ledger.retries import DecodingAllowance, Retries
 from kafkalab.engine.ledger.statement import TopicLedger
 from kafkalab.engine.ledger.writes import PartitionWrites, Tally
 from kafkalab.engine.telemetry.ledger import (
@@ -23,7 +23,7 @@ from kafkalab.engine.telemetry.ledger import (
     ProducerCounts,
     RecordsLost,
 )
-from kafkalab.engine.telemetry.ledger_reports import Attempt, Given, GroupOffset, NodeReport, Place, Written
+from kafkalab.engine.telemetry.ledger_reports import Attempt, Given, GroupOffset, LogPlace, NodeReport, WrittenRuns
 
 SPANS_MAX: Final = 400_000
 """Shared by all producers and partitions, at 32 bytes each."""
@@ -40,11 +40,11 @@ ENTRIES_TOLD_MAX: Final = 100
 DELETED_TOPICS_MAX: Final = 10_000
 
 LedgerLevels = dict[LedgerKey | LedgerEntriesKey, LedgerLevel | LedgerEntriesLevel | None]
-_Fact = TypeVar("_Fact", Written, Attempt)
+_Fact = TypeVar("_Fact", WrittenRuns, Attempt)
 
 
-class _Partition:
-    def __init__(self, place: Place) -> None:
+class _PartitionBooks:
+    def __init__(self, place: LogPlace) -> None:
         self.place = place
         self.lineage = Lineage()
         self.writes = PartitionWrites(place, self.lineage)
@@ -59,7 +59,7 @@ class _Partition:
 class _Topic:
     def __init__(self, name: str) -> None:
         self.name = name
-        self.partitions: dict[int, _Partition] = {}
+        self.partitions: dict[int, _PartitionBooks] = {}
         self.client_ids: set[str] = set()
         self.level = LedgerLevel()
 
@@ -71,14 +71,14 @@ class Ledger:
         self._topics: dict[int, _Topic] = {}
         self._ids: dict[str, int] = {}
         self._deleted: deque[int] = deque(maxlen=DELETED_TOPICS_MAX)
-        self._changed: dict[_Partition, None] = {}
-        self._unmatched: dict[tuple[_Partition, str], None] = {}
-        self._retries: dict[tuple[_Partition, str], Retries] = {}
+        self._changed: dict[_PartitionBooks, None] = {}
+        self._unmatched: dict[tuple[_PartitionBooks, str], None] = {}
+        self._retries: dict[tuple[_PartitionBooks, str], Retries] = {}
         self._readings: list[Given | GroupOffset] = []
         self._group_reports: list[NodeReport] = []
-        self._asked: dict[_Partition, None] = {}
+        self._asked: dict[_PartitionBooks, None] = {}
         self._levels: LedgerLevels = {}
-        self._allowance = Allowance()
+        self._allowance = DecodingAllowance()
         self._stream_count = 0
         self._now_ms = 0.0
         self._since_ms = -1.0
@@ -142,7 +142,7 @@ class Ledger:
 
     # --- facts -----------------------------------------------------------------------------------
 
-    def _partition(self, place: Place) -> _Partition | None:
+    def _partition(self, place: LogPlace) -> _PartitionBooks | None:
         """The partition, marked as changed; None if its topic was deleted."""
         topic = self._topics.get(place.topic_id)
         if topic is None:
@@ -153,7 +153,7 @@ class Ledger:
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)
         if partition is None:
-            partition = topic.partitions[place.partition] = _Partition(place)
+            partition = topic.partitions[place.partition] = _PartitionBooks(place)
         self._changed[partition] = None
         return partition
 
@@ -244,7 +244,7 @@ class Ledger:
             del self._retries[partition, client_id], partition.writes.retries[client_id]
             self._changed[partition] = None
 
-    def _note_limit(self, partition: _Partition, client_id: str, retries: Retries) -> None:
+    def _note_limit(self, partition: _PartitionBooks, client_id: str, retries: Retries) -> None:
         self._changed[partition] = None
         if retries.is_incomplete:
             partition.writes.limits.add((client_id, "bounds"))
@@ -268,7 +268,7 @@ class Ledger:
                 if isinstance(fact, GroupOffset):
                     self._asked[found] = None
 
-    def _settle_partition(self, partition: _Partition, wall_ms: float) -> Iterator[RecordsLost]:
+    def _settle_partition(self, partition: _PartitionBooks, wall_ms: float) -> Iterator[RecordsLost]:
         partition.writes.settle()
         readers = partition.readers
         readers.settle()

@@ -11,7 +11,7 @@ from collections import deque
 from typing import Final
 
 from kafkalab.engine.telemetry.ledger import LedgerStep
-from kafkalab.engine.telemetry.ledger_reports import LeaderLog
+from kafkalab.engine.telemetry.ledger_reports import LeaderBounds
 
 OPEN_END: Final = sys.maxsize
 EPOCHS_KEPT_MAX: Final = 1_024
@@ -51,7 +51,7 @@ class Lineage:
             return OPEN_END
         return min((offset for epoch, offset in self._partings if epoch > leader_epoch), default=OPEN_END)
 
-    def begin(self, node_id: int, log: LeaderLog) -> bool:
+    def begin(self, node_id: int, log: LeaderBounds) -> bool:
         """Take a leader's log; returns whether it is that of a new leader."""
         if log.leader_epoch <= self.leader.leader_epoch:
             return False
@@ -77,7 +77,7 @@ class Lineage:
                 del by_epoch[epoch]
         return True
 
-    def delete(self, log: LeaderLog) -> None:
+    def delete(self, log: LeaderBounds) -> None:
         """Take the start of a leader's log."""
         if log.leader_epoch == self.leader.leader_epoch:
             self._delete_before(log.start_offset, log.at_ms)

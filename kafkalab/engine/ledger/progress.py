@@ -11,7 +11,7 @@ from typing import Final
 from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.spans import without
 from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerKind, LedgerLimit, LedgerStep
-from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, Place
+from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace
 
 RANGES_MAX: Final = 256
 """Of the ranges that a group was given, and of those that it was given again. Older ones stay in the counts."""
@@ -40,10 +40,10 @@ class Markers:
         return end - start - (bisect_left(self._offsets, end) - bisect_left(self._offsets, start))
 
 
-class Progress:
+class GroupProgress:
     """The group has skipped what it was not given between its first position and its present one."""
 
-    def __init__(self, group: str, place: Place, lineage: Lineage, markers: Markers) -> None:
+    def __init__(self, group: str, place: LogPlace, lineage: Lineage, markers: Markers) -> None:
         self.group = group
         self.last_given: Given | None = None
         self.last_commit: GroupOffset | None = None

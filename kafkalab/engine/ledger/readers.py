@@ -18,8 +18,8 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from kafkalab.engine.ledger.lineage import Lineage
-from kafkalab.engine.ledger.progress import Markers, Progress
-from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset, Place
+from kafkalab.engine.ledger.progress import GroupProgress, Markers
+from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset, LogPlace
 
 GROUPS_MAX: Final = 128
 CONNECTIONS_MAX: Final = 256
@@ -30,7 +30,7 @@ SEEK_WITHIN_MS: Final = 30_000.0
 
 
 @dataclass(slots=True, eq=False)
-class Question:
+class OffsetQuestion:
     """A client has asked for a group's offset."""
 
     fact: GroupOffset
@@ -42,13 +42,13 @@ class Question:
 class PartitionReaders:
     """The groups that read one partition."""
 
-    def __init__(self, place: Place, lineage: Lineage) -> None:
-        self.groups: dict[str, Progress] = {}
+    def __init__(self, place: LogPlace, lineage: Lineage) -> None:
+        self.groups: dict[str, GroupProgress] = {}
         self.markers = Markers()
         self.log_end = 0
         self._place = place
         self._lineage = lineage
-        self._questions: dict[tuple[str, str, bool], Question] = {}
+        self._questions: dict[tuple[str, str, bool], OffsetQuestion] = {}
         """By client id, group, and whether it is the last one. The fetches that follow the one before may be reported late."""
         self._bound: dict[ConnectionId, str | None] = {}
         """None: one of several groups."""
@@ -62,14 +62,14 @@ class PartitionReaders:
             self._give(fact)
             return
         if fact.group not in self.groups:
-            self.groups[fact.group] = Progress(fact.group, self._place, self._lineage, self.markers)
+            self.groups[fact.group] = GroupProgress(fact.group, self._place, self._lineage, self.markers)
             _trim(self.groups, GROUPS_MAX)
         key = (fact.client_id, fact.group, True)
         if not fact.is_commit:
             if (earlier := self._questions.pop(key, None)) is not None and not earlier.is_used:
                 earlier.left_ms = min(earlier.left_ms, fact.order_ms)
                 self._questions[fact.client_id, fact.group, False] = earlier
-            self._questions[key] = Question(fact, left.get(fact.connection, math.inf))
+            self._questions[key] = OffsetQuestion(fact, left.get(fact.connection, math.inf))
             _trim(self._questions, CONNECTIONS_MAX)
         if key not in self._questions or not self._questions[key].is_ambiguous:
             self.groups[fact.group].committed(fact)

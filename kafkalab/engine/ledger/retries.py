@@ -21,7 +21,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.record.batch import read_header, records_of
-from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Fate
+from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, ConnectionId
 
 DECODED_BURST_MAX: Final = 200_000
 DECODED_PER_MS: Final = 20
@@ -40,7 +40,7 @@ _Print = tuple[Hashable, int]
 """What identifies a record, and its timestamp."""
 
 
-class Allowance:
+class DecodingAllowance:
     """How many records may be decoded now."""
 
     def __init__(self) -> None:
@@ -69,7 +69,7 @@ class Sent:
     def __init__(self, attempt: Attempt) -> None:
         header = read_header(attempt.batch)
         self.attempt = attempt
-        self.has_failed = attempt.fate in (Fate.ERROR, Fate.NO_ANSWER)
+        self.has_failed = attempt.fate in (BatchFate.ERROR, BatchFate.NO_ANSWER)
         self.records = header.record_count
         self.first_timestamp, self.last_timestamp = header.base_timestamp, max(header.base_timestamp, header.max_timestamp)
         self.is_idempotent = header.producer_id >= 0
@@ -84,7 +84,7 @@ class Sent:
     def size_bytes(self) -> int:
         return ATTEMPT_BYTES + len(self.attempt.batch) + PRINT_BYTES * len(self.prints or ())
 
-    def decode(self, allowance: Allowance) -> None:
+    def decode(self, allowance: DecodingAllowance) -> None:
         """Replace the batch by its prints, if that is possible."""
         batch = self.attempt.batch
         header = read_header(batch)
@@ -106,7 +106,7 @@ class Copy(NamedTuple):
     """A batch that was first sent later, and appended earlier."""
 
 
-class Case(NamedTuple):
+class FailedRun(NamedTuple):
     """Consecutive records with the same history, of which something has failed."""
 
     records: int
@@ -127,7 +127,7 @@ class Retries:
         self._records: list[_Record] = []
         self.size_bytes = 0
         self.last_ms = 0.0
-        self.cases: list[Case] = []
+        self.cases: list[FailedRun] = []
         """As of the last :meth:`match`. Further attempts can change them."""
         self.is_incomplete = False
         """A batch could not be compared, or was given up while its retry could still come."""
@@ -144,18 +144,18 @@ class Retries:
             sent.prints, sent.attempt = known.prints, attempt._replace(batch=b"")
         self._sent[attempt.connection, attempt.number] = sent
         self.last_ms = max(self.last_ms, attempt.order_ms)
-        is_open = attempt.fate is Fate.NO_ANSWER or (attempt.fate is Fate.UNCONFIRMED and attempt.quiet_end_ms < 0)
+        is_open = attempt.fate is BatchFate.NO_ANSWER or (attempt.fate is BatchFate.UNCONFIRMED and attempt.quiet_end_ms < 0)
         self.has_broken |= not sent.is_idempotent and (is_open or _may_have_met_last_leader(sent, leader_since_ms))
 
-    def match(self, allowance: Allowance) -> None:
+    def match(self, allowance: DecodingAllowance) -> None:
         """Work out the cases."""
         ordered = self._ordered()
-        self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not Fate.ACKNOWLEDGED for sent in ordered) else []
+        self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not BatchFate.ACKNOWLEDGED for sent in ordered) else []
         self.cases = list(_cases(self._records, ordered))
         self.has_broken = self.has_broken or _has_outlived_connection(ordered)
         self.size_bytes = sum(sent.size_bytes for sent in ordered)
 
-    def close_settled(self) -> list[Case]:
+    def close_settled(self) -> list[FailedRun]:
         """If matching has become dear, forget the oldest attempts up to the first that waits for a retry; returns their cases."""
         ordered = self._ordered()
         if sum(len(sent.prints or ()) for sent in ordered) <= SETTLED_PRINTS_MAX:
@@ -163,7 +163,7 @@ class Retries:
         waiting = {record[0][0] for record in self._records if record[-1][0].has_failed}
         return self._close(ordered, next((at for at, sent in enumerate(ordered) if sent in waiting), len(ordered)))
 
-    def close_older_half(self) -> list[Case]:
+    def close_older_half(self) -> list[FailedRun]:
         """Make room; returns the cases that can no longer change."""
         ordered = self._ordered()
         count = (len(ordered) + 1) // 2
@@ -171,7 +171,7 @@ class Retries:
         self.is_incomplete |= any(record[0][0] in old and record[-1][0].has_failed for record in self._records)
         return self._close(ordered, count)
 
-    def _close(self, ordered: Sequence[Sent], count: int) -> list[Case]:
+    def _close(self, ordered: Sequence[Sent], count: int) -> list[FailedRun]:
         old = set(ordered[:count])
         closed = [record for record in self._records if record[0][0] in old]
         self._records = [record for record in self._records if record[0][0] not in old]
@@ -188,14 +188,14 @@ class Retries:
     def _ordered(self) -> list[Sent]:
         return sorted(self._sent.values(), key=_order)
 
-    def _link(self, ordered: Sequence[Sent], allowance: Allowance) -> list[_Record]:
+    def _link(self, ordered: Sequence[Sent], allowance: DecodingAllowance) -> list[_Record]:
         """The records that were sent more than once, or have failed."""
-        everywhere, troubled = _Timestamps(ordered), _Timestamps([one for one in ordered if one.attempt.fate is not Fate.ACKNOWLEDGED])
+        everywhere, troubled = _Timestamps(ordered), _Timestamps([one for one in ordered if one.attempt.fate is not BatchFate.ACKNOWLEDGED])
         failed: _Waiting = {}
         succeeded: _Waiting = {}
         records: list[_Record] = []
         for sent in ordered:
-            is_unconfirmed = sent.attempt.fate is Fate.UNCONFIRMED
+            is_unconfirmed = sent.attempt.fate is BatchFate.UNCONFIRMED
             if not (sent.has_failed or failed or troubled.overlap(sent) or (is_unconfirmed and everywhere.overlap(sent))):
                 continue
             if sent.prints is None:
@@ -263,11 +263,11 @@ def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
         fate = queue[0][-1][0].attempt.fate
-        if sent.is_idempotent or fate is Fate.ERROR:
+        if sent.is_idempotent or fate is BatchFate.ERROR:
             can_repeat = True
         else:
             # A client gives a connection up before it repeats what had no answer there.
-            can_repeat = connection != sent.attempt.connection and (fate is not Fate.ACKNOWLEDGED or sent.has_failed)
+            can_repeat = connection != sent.attempt.connection and (fate is not BatchFate.ACKNOWLEDGED or sent.has_failed)
         if can_repeat:
             record = queue.popleft()
             if not queue:
@@ -284,9 +284,9 @@ def _origin(record: _Record) -> tuple[ConnectionId, int, int, int]:
     return sent.attempt.connection, sent.attempt.number, index, sent.first_timestamp if one is None else one[1]
 
 
-def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[Case]:
+def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[FailedRun]:
     appended = [sent for sent in ordered if sent.attempt.offset >= 0] if records else []
-    is_shuffled = any(sent.attempt.fate is Fate.NO_ANSWER for sent in ordered) if records else False
+    is_shuffled = any(sent.attempt.fate is BatchFate.NO_ANSWER for sent in ordered) if records else False
     at = 0
     while at < len(records):
         record, count = records[at], 1
@@ -303,7 +303,7 @@ def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[Case
                 )
                 for sent, index in record
             )
-            yield Case(first.records if first.is_idempotent or first.prints is None else count, first.is_idempotent, copies)
+            yield FailedRun(first.records if first.is_idempotent or first.prints is None else count, first.is_idempotent, copies)
 
 
 def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffled: bool) -> Attempt | None:

@@ -9,7 +9,7 @@ from operator import sub
 from typing import NamedTuple
 
 
-class Span(NamedTuple):
+class OffsetSpan(NamedTuple):
     """Offsets from ``start`` up to but not including ``end``, of which ``size`` are in the set."""
 
     start: int
@@ -36,9 +36,9 @@ class Spans:
         return self._ends[-1] if self._ends else 0
 
     @property
-    def whole(self) -> Span:
+    def whole(self) -> OffsetSpan:
         """All as one. There must be some."""
-        return Span(self._starts[0], self._ends[-1], self.size, self._times[0])
+        return OffsetSpan(self._starts[0], self._ends[-1], self.size, self._times[0])
 
     def add(self, runs: Sequence[int]) -> int:
         """Add runs in their order, each as start, end and time; returns how many offsets are new."""
@@ -72,19 +72,19 @@ class Spans:
     def _columns(self) -> tuple[array[int], ...]:
         return self._starts, self._ends, self._sizes, self._times
 
-    def since(self, offset: int) -> Iterator[Span]:
+    def since(self, offset: int) -> Iterator[OffsetSpan]:
         """The spans from an offset on, with adjacent ones joined. One that it cuts has the least size that is certain."""
-        joined: Span | None = None
+        joined: OffsetSpan | None = None
         for at in range(bisect_right(self._ends, offset), len(self)):
             start, end, size = self._starts[at], self._ends[at], self._sizes[at]
             if start < offset:
                 start, size = offset, max(0, size - (offset - start))
             if joined is not None and joined.end == start and joined.size + size == end - joined.start:
-                joined = Span(joined.start, end, joined.size + size, joined.at_ms)
+                joined = OffsetSpan(joined.start, end, joined.size + size, joined.at_ms)
                 continue
             if joined is not None:
                 yield joined
-            joined = Span(start, end, size, self._times[at])
+            joined = OffsetSpan(start, end, size, self._times[at])
         if joined is not None:
             yield joined
 

@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from kafkalab.engine.ledger.lineage import Lineage
-from kafkalab.engine.ledger.retries import Case, Copy
+from kafkalab.engine.ledger.retries import Copy, FailedRun
 from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerKind, LedgerStep
-from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate
+from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate
 
 
 class CaseVerdict(NamedTuple):
@@ -21,25 +21,25 @@ class CaseVerdict(NamedTuple):
     """Copies that are gone, but no loss."""
 
 
-def judge(case: Case, lineage: Lineage) -> CaseVerdict:
+def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
     """Judge a case. The copies of an idempotent batch have one position."""
     positions: dict[tuple[int, int], Copy] = {}
     for copy in case.copies:
         if copy.offset >= 0:
             positions.setdefault(_position(copy), copy)
     present = sorted((copy for position, copy in positions.items() if lineage.has(*position)), key=lambda copy: copy.offset)
-    reported = [copy for copy in case.copies if copy.attempt.fate in (Fate.ACKNOWLEDGED, Fate.UNCONFIRMED)]
-    heard = {_position(copy) for copy in reported if copy.attempt.fate is Fate.ACKNOWLEDGED}
+    reported = [copy for copy in case.copies if copy.attempt.fate in (BatchFate.ACKNOWLEDGED, BatchFate.UNCONFIRMED)]
+    heard = {_position(copy) for copy in reported if copy.attempt.fate is BatchFate.ACKNOWLEDGED}
     if reported and not _was_repeated(reported[-1].attempt, case):
         heard.add(_position(reported[-1]))
     counted = sorted({_position(copy) for copy in reported})
     lost = max(heard) if heard and not present else None
-    failure = next((copy.attempt for copy in case.copies if copy.attempt.fate is not Fate.ACKNOWLEDGED), case.copies[0].attempt)
+    failure = next((copy.attempt for copy in case.copies if copy.attempt.fate is not BatchFate.ACKNOWLEDGED), case.copies[0].attempt)
 
     entries: list[LedgerEntry] = []
     if present:
         first = present[0]
-        own_failure = failure if first.attempt.fate is Fate.ACKNOWLEDGED else first.attempt
+        own_failure = failure if first.attempt.fate is BatchFate.ACKNOWLEDGED else first.attempt
         if not heard:
             entries.append(_entry("in_doubt", case, first, LedgerStep(), own_failure))
         entries += [_entry("duplicated", case, copy, _step(first.attempt, first.offset), own_failure) for copy in present[1:]]
@@ -53,7 +53,7 @@ def judge(case: Case, lineage: Lineage) -> CaseVerdict:
     )
 
 
-def _was_repeated(success: Attempt, case: Case) -> bool:
+def _was_repeated(success: Attempt, case: FailedRun) -> bool:
     """Whether the producer has connected anew to send the records again.
 
     A later failure on an older connection is the first attempt, which its retry has overtaken.
@@ -88,7 +88,7 @@ def _step(attempt: Attempt, offset: int) -> LedgerStep:
     return LedgerStep(attempt.at_ms, attempt.connection[0], attempt.leader_epoch, offset, attempt.client_id)
 
 
-def _entry(kind: LedgerKind, case: Case, copy: Copy, other: LedgerStep, failure: Attempt) -> LedgerEntry:
+def _entry(kind: LedgerKind, case: FailedRun, copy: Copy, other: LedgerStep, failure: Attempt) -> LedgerEntry:
     attempt = copy.attempt
     return LedgerEntry(
         kind,
@@ -97,7 +97,7 @@ def _entry(kind: LedgerKind, case: Case, copy: Copy, other: LedgerStep, failure:
         copy.offset,
         copy.offset + case.records,
         case.records,
-        "error" if failure.fate is Fate.ERROR else "no_answer",
+        "error" if failure.fate is BatchFate.ERROR else "no_answer",
         _step(attempt, copy.offset),
         other,
         last_ms=attempt.at_ms,

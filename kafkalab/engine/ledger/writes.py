@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.ledger.lineage import Lineage
-from kafkalab.engine.ledger.retries import Case, Retries
+from kafkalab.engine.ledger.retries import FailedRun, Retries
 from kafkalab.engine.ledger.spans import Spans, without
 from kafkalab.engine.ledger.verdicts import joined, judge
 from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerLimit, LedgerStep
-from kafkalab.engine.telemetry.ledger_reports import Place, Written
+from kafkalab.engine.telemetry.ledger_reports import LogPlace, WrittenRuns
 
 STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
@@ -40,7 +40,7 @@ class _Stream:
 class PartitionWrites:
     """Call :meth:`settle` before reading the attributes."""
 
-    def __init__(self, place: Place, lineage: Lineage) -> None:
+    def __init__(self, place: LogPlace, lineage: Lineage) -> None:
         self.retries: dict[str, Retries] = {}
         self.tally: Tally = Counter()
         self.entries: list[LedgerEntry] = []
@@ -50,7 +50,7 @@ class PartitionWrites:
         self._place = place
         self._lineage = lineage
         self._streams: dict[tuple[str, int, int], _Stream] = {}
-        self._cases: list[Case] = []
+        self._cases: list[FailedRun] = []
         self._final: Tally = Counter()
         """The counts that no judgement changes."""
         self._judged: Tally = Counter()
@@ -61,7 +61,7 @@ class PartitionWrites:
     def stream_count(self) -> int:
         return len(self._streams)
 
-    def add(self, node_id: int, written: Written, spans_max: int) -> None:
+    def add(self, node_id: int, written: WrittenRuns, spans_max: int) -> None:
         """Take records that were acknowledged, or sent with acks=0."""
         key = (written.client_id, written.leader_epoch, written.acks)
         stream = self._streams.get(key)
@@ -87,7 +87,7 @@ class PartitionWrites:
         del self._streams[key]
         self.is_shaken = True
 
-    def close(self, cases: list[Case]) -> None:
+    def close(self, cases: list[FailedRun]) -> None:
         """Keep cases that no further attempt changes."""
         self._cases += cases
         for case in self._cases[:-CASES_MAX]:

@@ -25,7 +25,7 @@ Standing = Literal["plain", "committed", "open", "aborted", "commit", "abort"]
 """Outside a transaction; in one that is committed, open or aborted; or the marker that ends one."""
 
 
-class Cell(NamedTuple):
+class RecordCell(NamedTuple):
     """One record. Of a long key or value it has the beginning."""
 
     offset: int
@@ -56,7 +56,7 @@ class Cell(NamedTuple):
 class Cells(NamedTuple):
     """The records from ``first_offset`` up to ``end_offset``. An offset between them without a cell is a hole."""
 
-    cells: tuple[Cell, ...]
+    cells: tuple[RecordCell, ...]
     first_offset: int
     end_offset: int
     is_search_cut: bool = False  # a cell without ``replaced_by`` may have a newer record further on
@@ -73,7 +73,7 @@ def read_cells(read: Callable[[int], LogPiece], first_offset: int, end_offset: i
     end_offset = max(first_offset, min(end_offset, first_offset + CELLS_MAX, piece.log_end_offset))
     if first_offset == end_offset:
         return Cells((), first_offset, end_offset)
-    cells: list[Cell] = []
+    cells: list[RecordCell] = []
     search = _Replacements()
     bytes_left = READ_BYTES_MAX
     for part, at, header in _batches(read, piece, end_offset):
@@ -119,12 +119,12 @@ def _standing(piece: LogPiece, header: BatchHeader) -> Standing:
     return "open" if any(one == producer_id and first <= offset for one, first in piece.open_since) else "committed"
 
 
-def _cell(record: Record, header: BatchHeader, standing: Standing) -> Cell:
+def _cell(record: Record, header: BatchHeader, standing: Standing) -> RecordCell:
     key, value = record.key, record.value
     if header.is_control:
         standing = "abort" if decode_key(key) is ControlType.ABORT else "commit"
     has_sequence = header.base_sequence != NO_SEQUENCE
-    return Cell(
+    return RecordCell(
         offset=record.offset,
         timestamp=record.timestamp,
         key=key and key[:KEY_BYTES_MAX],

@@ -13,7 +13,7 @@ from kafkalab.engine.capture.spans import all_spans
 from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, read_header
-from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.recording.frames import RecordedFrame
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey, HeldKey, Level
@@ -31,7 +31,7 @@ def may_quote_records(encoded_frames: bytes) -> bool:
     return any(name in encoded_frames for name in _QUOTING)
 
 
-def frame_without_contents(frame: Frame) -> Frame:
+def frame_without_contents(frame: RecordedFrame) -> RecordedFrame:
     """Findings quote keys, and a held request has the keys and values that can be edited."""
     return frame._replace(events=[*map(_event, frame.events)], levels={key: _level(level) for key, level in frame.levels.items()})
 

@@ -33,7 +33,7 @@ _StoredText = tuple[str, str, str, dict[str, str | bool | int | float] | None]
 _SHORT_FORMAT: Final = re.compile(r"[<>^]?[-+]?\d{0,2}[,_]?(\.\d{1,2})?[a-z%]?")
 
 
-class Frame(NamedTuple):
+class RecordedFrame(NamedTuple):
     """What one poll of the hub has brought."""
 
     events: Sequence[Event]
@@ -83,7 +83,7 @@ _PLAIN: Final = Decoder(ext_hook=_text)
 _FRAMES: Final = Decoder(list[_StoredFrame])
 
 
-def encode_frame(frame: Frame) -> bytes:
+def encode_frame(frame: RecordedFrame) -> bytes:
     """A frame as bytes. What MessagePack cannot hold, such as a number beyond 64 bits, is left out."""
     try:
         return _encoded(frame)
@@ -92,7 +92,7 @@ def encode_frame(frame: Frame) -> bytes:
         return _encoded(frame._replace(events=events, levels=dict(filter(_is_storable, frame.levels.items()))))
 
 
-def _encoded(frame: Frame) -> bytes:
+def _encoded(frame: RecordedFrame) -> bytes:
     by_class: defaultdict[type, list[object]] = defaultdict(list)
     for item in frame.levels.items():
         by_class[type(item[0])].append(item)
@@ -114,7 +114,9 @@ def join_frames(encoded: Sequence[bytes]) -> bytes:
     return _ENCODER.encode([msgspec.Raw(one) for one in encoded])
 
 
-def decode_frames(data: bytes, layouts: Layouts | None, after_ms: float, until_ms: float, *, with_levels: bool = True) -> Iterator[Frame]:
+def decode_frames(
+    data: bytes, layouts: Layouts | None, after_ms: float, until_ms: float, *, with_levels: bool = True
+) -> Iterator[RecordedFrame]:
     """The frames of an array that lie in a time span. Only those are built.
 
     :param layouts: of the version that wrote them; None if they are the present ones.
@@ -138,7 +140,7 @@ def decode_frames(data: bytes, layouts: Layouts | None, after_ms: float, until_m
                     # Readers go by the kind of a key, and rely on the class of its level.
                     kind = KEYS[name]._field_defaults["kind"]
                     levels.update([item for item in _items(name, raw, layouts) if item[0].kind == kind])
-            yield Frame(events, levels, stored.dropped, stored.at_ms)
+            yield RecordedFrame(events, levels, stored.dropped, stored.at_ms)
 
 
 def _items(name: str, raw: msgspec.Raw, layouts: Layouts | None) -> list[Any]:

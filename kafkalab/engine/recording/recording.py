@@ -16,7 +16,7 @@ from typing import Final
 from kafkalab.engine.recording.about import About
 from kafkalab.engine.recording.blocks import Block, BlockKind, make_block
 from kafkalab.engine.recording.classes import Layouts
-from kafkalab.engine.recording.frames import Frame, decode_frames, encode_frame, join_frames
+from kafkalab.engine.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
 from kafkalab.engine.recording.state import FoldedState
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
@@ -85,7 +85,7 @@ class Recording:
     def add(self, events: Sequence[Event], levels: Mapping[LevelKey, Level | None], dropped: int, at_ms: float) -> None:
         """Append a frame. Its time, then in :attr:`end_ms`, is later than the last one even if the clock was set back."""
         self.end_ms = at_ms = max(at_ms, math.nextafter(self.end_ms, math.inf))
-        frame = Frame(events, levels, dropped, at_ms)
+        frame = RecordedFrame(events, levels, dropped, at_ms)
         if not self._open:
             self._open_ms = at_ms
         if self._state_ms is None:
@@ -128,7 +128,7 @@ class Recording:
         other._blocks, other._open = list(self._blocks), list(self._open)
         return other
 
-    def frames(self, after_ms: float = -math.inf, until_ms: float = math.inf) -> Iterator[Frame]:
+    def frames(self, after_ms: float = -math.inf, until_ms: float = math.inf) -> Iterator[RecordedFrame]:
         """The frames with ``after_ms < at_ms <= until_ms``, as they were added."""
         for data in self._unpacked(after_ms, until_ms):
             yield from decode_frames(data, self.layouts, after_ms, until_ms)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.recording.frames import RecordedFrame
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeRemoved, NodeSighted
@@ -28,7 +28,7 @@ class FoldedState:
         self._events: dict[tuple[type, int], ev.Event] = {}
         self._dropped = 0
 
-    def fold(self, frame: Frame) -> None:
+    def fold(self, frame: RecordedFrame) -> None:
         """Bring the state up to a frame."""
         for event in frame.events:
             if type(event) in _LASTING:
@@ -40,6 +40,6 @@ class FoldedState:
             del self._levels[key]
         self._dropped = frame.dropped
 
-    def frame(self, at_ms: float) -> Frame:
+    def frame(self, at_ms: float) -> RecordedFrame:
         """The state, with its events in their order."""
-        return Frame(list(self._events.values()), self._levels, self._dropped, at_ms)
+        return RecordedFrame(list(self._events.values()), self._levels, self._dropped, at_ms)

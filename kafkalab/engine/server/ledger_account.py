@@ -22,8 +22,8 @@ from kafkalab.engine.replica.delayed_produce import ProduceResult, StoredBatch
 from kafkalab.engine.replica.fetch_item import FetchItem, PartitionResponse
 from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.server.ledger_draft import ReportDraft, place_of
-from kafkalab.engine.server.receipt import Receipt, Sender
-from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate, Given, GroupOffset, Place, Written
+from kafkalab.engine.server.receipt import Receipt, SendingConnection
+from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LogPlace, WrittenRuns
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
 ACCOUNTED_APIS: Final = frozenset({ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.OFFSET_COMMIT, ApiKey.OFFSET_FETCH, ApiKey.DELETE_GROUPS})
@@ -51,7 +51,7 @@ _Fetched = tuple[int, float, list[tuple[HostedPartition, int, int, int]]]
 """Bytes and time as above, and each partition with its leader epoch and the start and end of the records."""
 
 
-class AccountedConnection(Sender, Protocol):
+class AccountedConnection(SendingConnection, Protocol):
     """What an account needs of its connection."""
 
     client_id: str
@@ -66,7 +66,7 @@ class AccountedConnection(Sender, Protocol):
     def request(self) -> RequestContext | None: ...
 
 
-class _Lane:
+class _WriteLane:
     """The records that a connection has written to a partition in one leader epoch, since the last report."""
 
     __slots__ = ("acks", "end", "is_idempotent", "last_ms", "leader_epoch", "partition", "runs", "watch")
@@ -95,7 +95,7 @@ class LedgerAccount:
         self._fold_at_bytes = FOLD_BYTES
         self._doubted_number = -1
         """Requests up to this one were reported as unanswered."""
-        self._lanes: dict[tuple[str, int], _Lane] = {}
+        self._lanes: dict[tuple[str, int], _WriteLane] = {}
         self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
         """Idempotent batches that were appended and got a retriable error, each with the number of its request."""
         self._fetches: list[_Fetched] = []
@@ -171,7 +171,7 @@ class LedgerAccount:
         for _, number, answered_ms, results in self._answers:
             if number > self._doubted_number and (is_over or answered_ms < now_ms - UNSENT_MS):
                 self._doubted_number = number
-                self._report_all(results, number, Fate.NO_ANSWER, answered_ms)
+                self._report_all(results, number, BatchFate.NO_ANSWER, answered_ms)
         if is_over:
             self._end(now_ms)
         for lane in self._lanes.values():
@@ -194,7 +194,7 @@ class LedgerAccount:
             self._fold()
         for _, number, answered_ms, results in self._last_answers if self._is_broken else ():
             if answered_ms >= now_ms - LAST_ANSWERS_MS or number <= self._doubted_number:
-                self._report_all(results, number, Fate.UNCONFIRMED, answered_ms)
+                self._report_all(results, number, BatchFate.UNCONFIRMED, answered_ms)
         self._last_answers.clear()
 
     # --- writes ----------------------------------------------------------------------------------
@@ -234,10 +234,10 @@ class LedgerAccount:
                 lane.last_ms = at_ms
                 if lane.watch > 0 or number <= doubted:
                     lane.watch -= 1 + (len(records) >> WATCHED_UNIT_BITS)
-                    self._report(batch, number, Fate.ACKNOWLEDGED, answered_ms)
+                    self._report(batch, number, BatchFate.ACKNOWLEDGED, answered_ms)
         for sent, number, answered_ms, results in folded if delivered > certain else ():
             if sent > certain:
-                self._report_all(results, number, Fate.UNCONFIRMED, answered_ms)
+                self._report_all(results, number, BatchFate.UNCONFIRMED, answered_ms)
         self._last_answers += folded
         self._fold_at_count = len(self._answers) + FOLD_ANSWERS
         if stats.bytes_in >= self._fold_at_bytes:
@@ -249,7 +249,7 @@ class LedgerAccount:
         while size > FOLD_BYTES and len(self._last_answers) > 1:
             size -= sum(len(result.batch[4]) for result in self._last_answers.popleft()[3] if result.batch is not None)
 
-    def _new_lane(self, batch: StoredBatch) -> _Lane:
+    def _new_lane(self, batch: StoredBatch) -> _WriteLane:
         """The repeat of an idempotent batch gets one too if its offsets are out of order."""
         partition, leader_epoch, acks = batch[:3]
         key = partition.topic_partition
@@ -257,26 +257,26 @@ class LedgerAccount:
         if key in self._gaps:
             self._acknowledge_gaps(key, batch)
         is_known = self._draft.meet(self._connection.client_id, key)
-        lane = self._lanes[key] = _Lane(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
+        lane = self._lanes[key] = _WriteLane(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
         return lane
 
     def _acknowledge_gaps(self, key: tuple[str, int], later: StoredBatch) -> None:
         """The success of a later sequence number proves the earlier ones, and librdkafka does not send them again."""
         for batch, number in self._gaps.pop(key):
             if batch[:2] == later[:2] and _producer_of(batch) == _producer_of(later) and batch[3].last_offset < later[3].first_offset:
-                lane = _Lane(batch, 0)
+                lane = _WriteLane(batch, 0)
                 lane.runs += (batch[3].first_offset, batch[3].last_offset + 1, int(lane.last_ms + self._draft.wall_offset_ms()))
                 self._report_lane(lane)
-                self._report(batch, number, Fate.UNCONFIRMED, later[5])
+                self._report(batch, number, BatchFate.UNCONFIRMED, later[5])
 
     def _drop_lane(self, key: tuple[str, int]) -> None:
         if (lane := self._lanes.pop(key, None)) is not None:
             self._report_lane(lane)
 
-    def _report_lane(self, lane: _Lane) -> None:
+    def _report_lane(self, lane: _WriteLane) -> None:
         if lane.runs:
             place, last_ms = place_of(lane.partition), lane.last_ms + self._draft.wall_offset_ms()
-            written = Written(place, lane.leader_epoch, self._connection.client_id, lane.acks, lane.is_idempotent, lane.runs, last_ms)
+            written = WrittenRuns(place, lane.leader_epoch, self._connection.client_id, lane.acks, lane.is_idempotent, lane.runs, last_ms)
             self._draft.written.append(written)
             lane.runs, lane.end = [], -1
 
@@ -295,7 +295,7 @@ class LedgerAccount:
                 key, error = (name, part.index), errors.get((name, part.index))
                 if body is not None and error is None:
                     continue
-                fate = Fate.NO_ANSWER if error is None else Fate.ERROR
+                fate = BatchFate.NO_ANSWER if error is None else BatchFate.ERROR
                 if (result := stored.pop(key, None)) is not None and result.batch is not None:
                     self._report(result.batch, number, fate, now_ms, error)
                     if error is not None and error.retriable and _producer_of(result.batch)[0] >= 0:
@@ -309,12 +309,12 @@ class LedgerAccount:
                 self._draft.meet(self._connection.client_id, key)
         return list(stored.values())
 
-    def _report_all(self, results: Sequence[ProduceResult], number: int, fate: Fate, answered_ms: float) -> None:
+    def _report_all(self, results: Sequence[ProduceResult], number: int, fate: BatchFate, answered_ms: float) -> None:
         for result in results:
             if result.batch is not None:
                 self._report(result.batch, number, fate, answered_ms)
 
-    def _report(self, batch: StoredBatch, number: int, fate: Fate, answered_ms: float, error: Errors | None = None) -> None:
+    def _report(self, batch: StoredBatch, number: int, fate: BatchFate, answered_ms: float, error: Errors | None = None) -> None:
         partition, leader_epoch, acks, info, records, at_ms = batch
         if acks:
             self._attempt(at_ms, number, place_of(partition), acks, fate, error, leader_epoch, info.first_offset, answered_ms, records)
@@ -323,9 +323,9 @@ class LedgerAccount:
         self,
         at_ms: float,
         number: int,
-        place: Place,
+        place: LogPlace,
         acks: int,
-        fate: Fate,
+        fate: BatchFate,
         error: Errors | None,
         leader_epoch: int,
         offset: int,

@@ -9,16 +9,16 @@ from kafkalab.engine.record.batch import HEADER_BYTES, read_header
 from kafkalab.engine.replica.delayed_produce import NamedPartition
 from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.server.node_context import NodeContext
-from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LeaderLog, Place, Written
+from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LeaderBounds, LogPlace, WrittenRuns
 
 BATCH_BYTES_MAX: Final = 32_000_000
 """Of further batches in one report only the headers are kept."""
 MET_MAX: Final = 50_000
 
 
-def place_of(partition: NamedPartition) -> Place:
+def place_of(partition: NamedPartition) -> LogPlace:
     """A hosted partition as the ledger names it."""
-    return Place(partition.topic_id.int, *partition.topic_partition)
+    return LogPlace(partition.topic_id.int, *partition.topic_partition)
 
 
 class ReportDraft:
@@ -34,7 +34,7 @@ class ReportDraft:
         self._begin_report()
 
     def _begin_report(self) -> None:
-        self.written: list[Written] = []
+        self.written: list[WrittenRuns] = []
         self.given: list[Given] = []
         self.group_offsets: dict[object, GroupOffset] = {}
         """Of a group's commits for a partition only the last one is reported."""
@@ -42,18 +42,18 @@ class ReportDraft:
         self.deleted_groups: list[str] = []
         self._attempts: list[Attempt] = []
         self._batch_bytes = 0
-        self._leaders: list[LeaderLog] = []
-        self._markers: list[tuple[Place, int]] = []
+        self._leaders: list[LeaderBounds] = []
+        self._markers: list[tuple[LogPlace, int]] = []
         self._deleted_topics: list[int] = []
 
     def wall_offset_ms(self) -> float:
         """From the monotonic clock to this machine's wall clock, whatever the node's own clock says."""
         return self.clock.wall_ms() - self.clock.offset_ms - self.clock.now_ms()
 
-    def place(self, name: str, index: int) -> Place | None:
+    def place(self, name: str, index: int) -> LogPlace | None:
         """None for a partition that is not known here."""
         topic = self.image.topic(name)
-        return None if topic is None or index not in topic.partitions else Place(topic.topic_id.int, name, index)
+        return None if topic is None or index not in topic.partitions else LogPlace(topic.topic_id.int, name, index)
 
     def meet(self, client_id: str, key: tuple[str, int]) -> bool:
         """Note that a client id writes to a partition; returns whether it has done so before."""

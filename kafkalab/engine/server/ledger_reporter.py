@@ -14,7 +14,7 @@ from kafkalab.engine.server.connection import ServerConnection
 from kafkalab.engine.server.ledger_account import LedgerAccount
 from kafkalab.engine.server.ledger_draft import ReportDraft, place_of
 from kafkalab.engine.server.node_context import NodeContext
-from kafkalab.engine.telemetry.ledger_reports import LeaderLog, NodeReport
+from kafkalab.engine.telemetry.ledger_reports import LeaderBounds, NodeReport
 from kafkalab.engine.telemetry.levels import until_sample_ms
 
 REPORT_INTERVAL_MS: Final = 500.0
@@ -54,7 +54,7 @@ class LedgerReporter(ReportDraft):
             is_new = not (partition.leader_epoch or log.log_end_offset)
             if partition.is_leader and not is_new and partition.topic_partition.topic not in INTERNAL_TOPICS:
                 facts = (partition.leader_epoch, log.leader_epochs, log.log_start_offset, log.log_end_offset)
-                self._leaders.append(LeaderLog(place_of(partition), *facts, self.clock.now_ms() + self.wall_offset_ms()))
+                self._leaders.append(LeaderBounds(place_of(partition), *facts, self.clock.now_ms() + self.wall_offset_ms()))
                 self._arm()
 
     def wrote_marker(self, partition: HostedPartition, offset: int) -> None:

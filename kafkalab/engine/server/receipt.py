@@ -29,7 +29,7 @@ def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
     return OSError(code, os.strerror(code)) if code else None
 
 
-class Sender(Protocol):
+class SendingConnection(Protocol):
     """What a receipt needs of its connection."""
 
     info: ConnectionInfo
@@ -64,7 +64,7 @@ class Receipt:
         """Whether the client can get no more."""
         return self._final_bytes is not None
 
-    def answering(self, connection: Sender, size: int) -> None:
+    def answering(self, connection: SendingConnection, size: int) -> None:
         """An answer that is no Produce is about to be written.
 
         A program that ends as soon as its record is acknowledged does not wait for what its library has asked meanwhile. The reset
@@ -76,19 +76,19 @@ class Receipt:
             self.read_bytes = connection.taken_bytes()
         self._aside_bytes = (sent, sent + size)
 
-    def answering_late(self, connection: Sender) -> None:
+    def answering_late(self, connection: SendingConnection) -> None:
         """The answer to a Produce is about to be written after a silence. If its client has given up, it has got the earlier ones."""
         if self._final_bytes is None:
             self._look_for_reset(connection)
         if self._final_bytes is None:
             self.write_ends = (connection.taken_bytes(),) * 3
 
-    def closed(self, connection: Sender, transport: asyncio.Transport | None, error: Exception | None) -> None:
+    def closed(self, connection: SendingConnection, transport: asyncio.Transport | None, error: Exception | None) -> None:
         """Nothing more reaches the client."""
         if self._final_bytes is None:
             self._finish(connection, error or reset_of(transport))
 
-    def delivered_bytes(self, connection: Sender) -> int:
+    def delivered_bytes(self, connection: SendingConnection) -> int:
         """What the client has got so far."""
         if self._final_bytes is None:
             self._look_for_reset(connection)
@@ -98,11 +98,11 @@ class Receipt:
         self.has_unsent = taken < connection.info.stats.bytes_out
         return taken
 
-    def _look_for_reset(self, connection: Sender) -> None:
+    def _look_for_reset(self, connection: SendingConnection) -> None:
         if (reset := reset_of(connection.transport)) is not None:
             self._finish(connection, reset)
 
-    def _finish(self, connection: Sender, reset: Exception | None) -> None:
+    def _finish(self, connection: SendingConnection, reset: Exception | None) -> None:
         taken = connection.taken_bytes()
         if reset is not None:
             # Of data that was left unread only the last byte is certain: a client can read one of several answers and then give up.

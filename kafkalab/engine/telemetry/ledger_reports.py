@@ -13,7 +13,7 @@ ConnectionId = tuple[int, int, float]
 """The node, its number for the connection, and when it accepted it: numbers begin anew with each start."""
 
 
-class Place(NamedTuple):
+class LogPlace(NamedTuple):
     """A partition of one topic, and not of a later one with its name."""
 
     topic_id: int
@@ -21,10 +21,10 @@ class Place(NamedTuple):
     partition: int
 
 
-class LeaderLog(NamedTuple):
+class LeaderBounds(NamedTuple):
     """A leader's log when it begins to lead, or when its oldest records were deleted."""
 
-    place: Place
+    place: LogPlace
     leader_epoch: int
     epochs: Sequence[tuple[int, int]]
     """Each leader epoch in the log with its start offset."""
@@ -33,10 +33,10 @@ class LeaderLog(NamedTuple):
     at_ms: float
 
 
-class Written(NamedTuple):
+class WrittenRuns(NamedTuple):
     """Records whose success has reached their producer, or that it has sent with acks=0."""
 
-    place: Place
+    place: LogPlace
     leader_epoch: int
     client_id: str
     acks: int
@@ -46,7 +46,7 @@ class Written(NamedTuple):
     last_ms: float
 
 
-class Fate(Enum):
+class BatchFate(Enum):
     """What a producer has learned of a batch."""
 
     ACKNOWLEDGED = 0
@@ -63,10 +63,10 @@ class Attempt(NamedTuple):
     connection: ConnectionId
     number: int
     """Of the request on its connection."""
-    place: Place
+    place: LogPlace
     client_id: str
     acks: int
-    fate: Fate
+    fate: BatchFate
     error: str
     leader_epoch: int
     offset: int
@@ -84,7 +84,7 @@ class Given(NamedTuple):
 
     order_ms: float
     connection: ConnectionId
-    place: Place
+    place: LogPlace
     client_id: str
     leader_epoch: int
     start_offset: int
@@ -100,7 +100,7 @@ class GroupOffset(NamedTuple):
 
     order_ms: float
     connection: ConnectionId
-    place: Place
+    place: LogPlace
     client_id: str
     group: str
     offset: int
@@ -114,10 +114,10 @@ class NodeReport(NamedTuple):
 
     node_id: int
     order_ms: float
-    leaders: Sequence[LeaderLog] = ()
-    written: Sequence[Written] = ()
+    leaders: Sequence[LeaderBounds] = ()
+    written: Sequence[WrittenRuns] = ()
     attempts: Sequence[Attempt] = ()
-    markers: Sequence[tuple[Place, int]] = ()
+    markers: Sequence[tuple[LogPlace, int]] = ()
     """The offsets of transaction markers."""
     given: Sequence[Given] = ()
     group_offsets: Sequence[GroupOffset] = ()

@@ -23,7 +23,7 @@ _NOTHING: Final = Thing()
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ChainStep:
     """One recorded fact, or the remark that a fact is missing."""
 
     at_ms: float
@@ -43,7 +43,7 @@ class Step:
 class Chain:
     """The steps that led to something, the earliest first. ``str(chain)`` has them in one line."""
 
-    steps: tuple[Step, ...]
+    steps: tuple[ChainStep, ...]
 
     def __str__(self) -> str:
         return " → ".join(map(str, self.steps))

@@ -10,7 +10,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.rules import Effect, RuleHit
 from kafkalab.engine.telemetry.wording.voice import Voice
-from kafkalab.engine.why.chain import Step, Thing
+from kafkalab.engine.why.chain import ChainStep, Thing
 from kafkalab.engine.why.errors import trace_removal
 from kafkalab.engine.why.faults import CLIENTS, absences, link_faults
 from kafkalab.engine.why.tracer import ONE_COMMIT_MS, Tracer
@@ -59,7 +59,7 @@ class _Facts:
 
     def _add(self, step: LedgerStep, headline: str, *details: str, offsets: range, reason: str = "") -> None:
         thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
-        self._tracer.add(Step(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason))
+        self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason))
 
     # --- producers ---------------------------------------------------------------------------------
 
@@ -184,7 +184,7 @@ class _Facts:
             tracer.missing(failed_ms, say.tr("No recorded fault explains why this attempt failed."))
         text = say.tr("{client} was answered with {error}") if entry.error else say.tr("no answer reached {client}")
         thing = Thing(attempt.node_id, client_id=entry.client_id)
-        tracer.add(Step(failed_ms, text.format(client=self._client, error=entry.error), thing=thing))
+        tracer.add(ChainStep(failed_ms, text.format(client=self._client, error=entry.error), thing=thing))
 
     def _held_up_by(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
         """The partition's changes around an attempt, and the faults that kept its followers from answering one with acks=all."""

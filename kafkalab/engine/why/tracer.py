@@ -16,7 +16,7 @@ from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
 from kafkalab.engine.telemetry.wording import words_of
 from kafkalab.engine.telemetry.wording.faults import cut_off
 from kafkalab.engine.telemetry.wording.voice import Voice
-from kafkalab.engine.why.chain import Chain, Step, Thing
+from kafkalab.engine.why.chain import Chain, ChainStep, Thing
 from kafkalab.engine.why.faults import CLIENTS, absences, link_faults, obstacles
 from kafkalab.engine.why.history import E, EventHistory
 
@@ -36,7 +36,7 @@ class Tracer:
     def __init__(self, history: EventHistory, say: Voice) -> None:
         self.history = history
         self.say = say
-        self._steps: list[tuple[float, Step]] = []
+        self._steps: list[tuple[float, ChainStep]] = []
         self._seen: set[int] = set()
         self._effect_ms = inf
         """The time of the step whose causes are being added. No cause is sorted behind its effect, whatever their stamps say."""
@@ -44,7 +44,7 @@ class Tracer:
     def chain(self) -> Chain:
         """The steps so far. The cuts that isolate a node are one step."""
         ordered = [step for _, step in sorted(self._steps, key=lambda placed: placed[0])]
-        steps: list[Step] = []
+        steps: list[ChainStep] = []
         for _, alike in groupby(ordered, _command_of):
             first, *more = alike
             if more and isinstance(first.event, ev.LinkCut):
@@ -53,14 +53,14 @@ class Tracer:
             steps.append(first)
         return Chain(tuple(steps))
 
-    def add(self, step: Step) -> None:
+    def add(self, step: ChainStep) -> None:
         """Add a fact that is no event."""
         if all(step != known for _, known in self._steps):
             self._steps.append((min(step.at_ms, self._effect_ms), step))
 
     def missing(self, at_ms: float, sentence: str) -> None:
         """Say that a link of the chain was not recorded."""
-        self.add(Step(at_ms, sentence, is_missing=True))
+        self.add(ChainStep(at_ms, sentence, is_missing=True))
 
     def tell(self, *events: ev.Event | None) -> None:
         """Add events without their causes."""
@@ -86,7 +86,7 @@ class Tracer:
     def _add_event(self, event: ev.Event) -> None:
         words = words_of(event, self.say)
         reason = ", ".join(words.details) if _needs_details(event) else ""
-        step = Step(event.at_ms, words.headline, words.details, _thing_of(event), event, reason=reason)
+        step = ChainStep(event.at_ms, words.headline, words.details, _thing_of(event), event, reason=reason)
         self._steps.append((min(event.at_ms, self._effect_ms), step))
 
     def _trace_causes(self, event: ev.Event) -> None:
@@ -239,7 +239,7 @@ class Tracer:
         if before.node_id != first.node_id:
             text = self.say.tr("{new} has replaced {old} as the coordinator of {group}")
             headline = text.format(new=self.say.node(first.node_id), old=self.say.node(before.node_id), group=first.group_id)
-            self.add(Step(first.at_ms, headline, thing=Thing(first.node_id)))
+            self.add(ChainStep(first.at_ms, headline, thing=Thing(first.node_id)))
 
     def _members_removed(self, event: RebalanceStepped) -> None:
         say, history = self.say, self.history
@@ -254,7 +254,7 @@ class Tracer:
                     text = say.tr("Brokers cannot see why {member} fell silent: it may have crashed, hung or lost its network.")
                     self.missing(since_ms, text.format(member=name))
             headline = say.tr("{member} is no longer a member of {group}").format(member=name, group=event.group_id)
-            self.add(Step(event.at_ms, headline, (say.message(event.removal),), thing, event))
+            self.add(ChainStep(event.at_ms, headline, (say.message(event.removal),), thing, event))
 
 
 def _ends(events: list[E]) -> list[E]:
@@ -267,7 +267,7 @@ def _name_in(event: RebalanceStepped, member_id: str) -> str:
     return next((step.name for step in event.members if step.member_id == member_id), "")
 
 
-def _command_of(step: Step) -> object:
+def _command_of(step: ChainStep) -> object:
     event = step.event
     return (event.source, event.both_ways) if isinstance(event, ev.LinkCut) else id(step)
 

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.history import History
+from kafkalab.ui.model.history import ModelHistory
 from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
 
 EVENTS_PER_FRAME_MAX: Final = 500
@@ -50,7 +50,7 @@ class EventPump(QObject):
     def __init__(
         self,
         reader: HubReader,
-        model: ClusterModel | History,
+        model: ClusterModel | ModelHistory,
         *,
         meter: FrameMeter | None = None,
         now_ms: Callable[[], float] = wall_ms,

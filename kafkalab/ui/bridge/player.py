@@ -9,7 +9,7 @@ from typing import Final
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.history import History, Replay
+from kafkalab.ui.model.history import ModelHistory, Replay
 
 SPEEDS: Final = (1 / 20, 1 / 10, 1 / 4, 1 / 2, 1.0, 2.0, 4.0)
 FRAME_MS: Final = 33
@@ -29,7 +29,7 @@ class Player(QObject):
 
     def __init__(self, live: ClusterModel, parent: QObject | None = None, *, has_cluster: bool = True) -> None:
         super().__init__(parent)
-        self.history: Final = History(live)
+        self.history: Final = ModelHistory(live)
         self.shown: Final = live.alias()
         self.has_cluster: Final = has_cluster
         """False for an opened file, which has no present."""

@@ -9,7 +9,7 @@ from typing import Final
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from kafkalab.engine.recording.recording import Recording
-from kafkalab.ui.model.history import History
+from kafkalab.ui.model.history import ModelHistory
 
 _log = logging.getLogger(__name__)
 
@@ -23,7 +23,7 @@ class RecordingFeed(QObject):
     advanced = Signal()
     """After each slice of work, and at the end."""
 
-    def __init__(self, recording: Recording, history: History, parent: QObject) -> None:
+    def __init__(self, recording: Recording, history: ModelHistory, parent: QObject) -> None:
         super().__init__(parent)
         self.is_damaged = False
         """Whether it has stopped at a frame that makes no sense."""

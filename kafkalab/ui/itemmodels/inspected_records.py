@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from kafkalab.engine.log.cells import Cell, Cells
+from kafkalab.engine.log.cells import Cells, RecordCell
 from kafkalab.records.times import format_time
 from kafkalab.ui.itemmodels.inspected import Fact
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.notice import NoticeAction
-from kafkalab.ui.model.picture.lanes import KIND_TONES, KIND_WORDS, Lane, text_of
+from kafkalab.ui.model.picture.lanes import KIND_TONES, KIND_WORDS, LogLane, text_of
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import format_bytes, format_offset
 
 
-def cell_at(cells: Cells | None, offset: int) -> Cell | None:
+def cell_at(cells: Cells | None, offset: int) -> RecordCell | None:
     """The record at an offset, if it was read."""
     return None if cells is None else next((cell for cell in cells.cells if cell.offset == offset), None)
 
 
-def record_facts(lane: Lane, offset: int, cells: Cells | None) -> list[Fact]:
+def record_facts(lane: LogLane, offset: int, cells: Cells | None) -> list[Fact]:
     """What the levels say of an offset, and its record if ``cells`` has it."""
     cell, segment = cell_at(cells, offset), lane.segment_at(offset)
     kind = lane.kind_at(offset, cell, is_read=cells is not None and cells.first_offset <= offset < cells.end_offset)

@@ -9,7 +9,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.ledger import LedgerEntry, RecordsLost
 from kafkalab.engine.telemetry.wording import words_of
-from kafkalab.engine.why.chain import Step, Thing
+from kafkalab.engine.why.chain import ChainStep, Thing
 from kafkalab.engine.why.entries import offsets_words, trace_entry
 from kafkalab.engine.why.errors import trace_error
 from kafkalab.engine.why.faults import absences, link_faults
@@ -29,7 +29,7 @@ class Answer(NamedTuple):
     """What is explained, the steps that led to it, and what can be done."""
 
     title: str
-    steps: tuple[Step, ...]
+    steps: tuple[ChainStep, ...]
     advice: str = ""
 
 
@@ -140,6 +140,8 @@ def _trace_error(cluster: ClusterModel, tracer: Tracer, question: ErrorOf) -> st
         node=cluster.node_name(node_id), api=given.api, client=question.client_id or tr("a client"), error=given.error
     )
     tracer.add(
-        Step(given.last_ms, headline, tuple(filter(None, (given.subject, reason_of(given)))), Thing(node_id, client_id=question.client_id))
+        ChainStep(
+            given.last_ms, headline, tuple(filter(None, (given.subject, reason_of(given)))), Thing(node_id, client_id=question.client_id)
+        )
     )
     return advice_of(given)

@@ -31,7 +31,7 @@ _new_tuple: Final = tuple.__new__
 _replica_values: Final = attrgetter(*(one.name for one in fields(Replica)))
 
 
-class _Rows(NamedTuple):
+class _SharedRows(NamedTuple):
     """A long list whose settled items never change again, and so are shared instead of copied."""
 
     settled: list[object]
@@ -63,7 +63,7 @@ def _fast_reducer(kind: Any) -> Callable[[Any], object] | None:
         return lambda one: (kind, values(one))
     if kind is array:
         return lambda one: (array, (one.typecode, one.tobytes()))
-    if issubclass(kind, tuple) and hasattr(kind, "_fields") and kind is not _Rows:
+    if issubclass(kind, tuple) and hasattr(kind, "_fields") and kind is not _SharedRows:
         return lambda one: (_new_tuple, (kind, tuple(one)))
     return None
 
@@ -87,11 +87,11 @@ class _Pickler(pickle.Pickler):
             # No late event moves or joins the older rows.
             rows = obj.rows
             settled = bisect_left(rows, rows[-1].at_ms - LATE_MAX_MS, key=attrgetter("at_ms")) if rows else 0
-            return object.__new__, (kind,), {**vars(obj), "rows": _Rows(rows[:settled], rows[settled:])}
-        if kind is _Rows:
+            return object.__new__, (kind,), {**vars(obj), "rows": _SharedRows(rows[:settled], rows[settled:])}
+        if kind is _SharedRows:
             return (*self._share(obj.settled, len(obj.settled)), None, iter(obj.recent))
         if kind is deque and obj and isinstance(obj[0], Event):
-            return deque, (_Rows(list(obj), ()), obj.maxlen)
+            return deque, (_SharedRows(list(obj), ()), obj.maxlen)
         return self._share(obj, 1) if isinstance(obj, Event) else NotImplemented
 
     def _share(self, obj: object, references: int) -> tuple[object, tuple[int]]:

@@ -13,7 +13,7 @@ from kafkalab.ui.model.states import NODE_SIGNS
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_offset
 
 
-class Fact(NamedTuple):
+class ComparedFact(NamedTuple):
     """One property of one thing."""
 
     thing: str
@@ -24,7 +24,7 @@ class Fact(NamedTuple):
 class Difference(NamedTuple):
     """A fact with its two values; None where it did not exist or was not known."""
 
-    fact: Fact
+    fact: ComparedFact
     before: str | int | None
     after: str | int | None
 
@@ -36,7 +36,7 @@ class Difference(NamedTuple):
         return ("+" if self.after > self.before else "−") + format_count(abs(self.after - self.before))
 
 
-Facts = Iterator[tuple[Fact, str | int]]
+Facts = Iterator[tuple[ComparedFact, str | int]]
 
 
 def value_words(value: str | int | None) -> str:
@@ -53,13 +53,15 @@ def differences(before: ClusterModel, after: ClusterModel, *, with_internal: boo
 
 def _facts(cluster: ClusterModel, with_internal: bool) -> Facts:
     for _, node in sorted(cluster.nodes.items()):
-        yield Fact(node.name, tr("state"), node.link), NODE_SIGNS[node.state].word
-    yield Fact(tr("quorum"), tr("leader"), Link.quorum()), _leader(cluster.quorum.leader_id, cluster.quorum.epoch)
+        yield ComparedFact(node.name, tr("state"), node.link), NODE_SIGNS[node.state].word
+    yield ComparedFact(tr("quorum"), tr("leader"), Link.quorum()), _leader(cluster.quorum.leader_id, cluster.quorum.epoch)
     for (kind, resource, name), setting in cluster.settings.items():
         value = tr("default") if setting.value is None else tr("hidden") if setting.is_sensitive else setting.value
         is_topic = kind == "topic"
         yield (
-            Fact(resource if is_topic else f"{kind} {resource}".strip(), name, Link.topic(resource) if is_topic else Link.cluster()),
+            ComparedFact(
+                resource if is_topic else f"{kind} {resource}".strip(), name, Link.topic(resource) if is_topic else Link.cluster()
+            ),
             value,
         )
     for topic in cluster.sorted_topics:
@@ -80,20 +82,20 @@ def _of_topic(topic: Topic) -> Facts:
             tr("log end offset"): partition.log_end_offset,
         }
         thing, link = str(partition.topic_partition), partition.link
-        yield from ((Fact(thing, name, link), value) for name, value in values.items() if value != -1)
+        yield from ((ComparedFact(thing, name, link), value) for name, value in values.items() if value != -1)
 
 
 def _of_group(group: Group) -> Facts:
-    yield Fact(group.group_id, tr("state"), group.link), group.standing
-    yield Fact(group.group_id, tr("assignment"), group.link), group.epoch_words
+    yield ComparedFact(group.group_id, tr("state"), group.link), group.standing
+    yield ComparedFact(group.group_id, tr("assignment"), group.link), group.epoch_words
     clients = {member.member_id: member.client_id for member in group.members}
     for tp, place in sorted(group.partitions.items()):
         thing = f"{group.group_id} · {tp}"
         # Members may share a client id. The end of the member id tells them apart.
         owner = f"{clients.get(place.member_id, '')} (…{place.member_id[-4:]})" if place.member_id else tr("none")
-        yield Fact(thing, tr("assigned to"), group.link), owner
+        yield ComparedFact(thing, tr("assigned to"), group.link), owner
         if place.committed >= 0:
-            yield Fact(thing, tr("committed offset"), group.link), place.committed
+            yield ComparedFact(thing, tr("committed offset"), group.link), place.committed
 
 
 def _leader(node_id: int, epoch: int) -> str:

@@ -56,7 +56,7 @@ def moments_of(events: Sequence[Event], after_ms: float, until_ms: float) -> Ite
         yield moment_ms, event
 
 
-class History:
+class ModelHistory:
     """Feeds the live model, and remembers enough to rebuild each of its states within the bounds."""
 
     def __init__(self, live: ClusterModel) -> None:
@@ -183,7 +183,7 @@ class History:
 class Replay:
     """A model of its own at one moment of a history, which can move forward."""
 
-    def __init__(self, history: History, at_ms: float) -> None:
+    def __init__(self, history: ModelHistory, at_ms: float) -> None:
         assert history.start_ms <= at_ms <= history.end_ms and not history.is_empty, "the moment is recorded"
         checkpoint = history.checkpoints[bisect_right(history.checkpoints, at_ms, key=_AT) - 1]
         self.model: Final = checkpoint.restore()

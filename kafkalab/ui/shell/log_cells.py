@@ -22,7 +22,7 @@ AROUND: Final = 16
 """So many records on each side of those in sight are read too, so that a small move finds them."""
 
 
-class Question(NamedTuple):
+class CellsQuestion(NamedTuple):
     """Some offsets of a replica. A question that differs in ``state`` may have another answer."""
 
     partition: TopicPartition
@@ -39,7 +39,7 @@ class CellReader(QObject):
     def __init__(self, context: WindowContext, picture: LogPicture) -> None:
         super().__init__(picture)
         self._context, self._picture = context, picture
-        self._answers: dict[Question, Cells | str] = {}
+        self._answers: dict[CellsQuestion, Cells | str] = {}
         self._job: Job | None = None
         self._pause = QTimer(self, singleShot=True, interval=PAUSE_MS)
         self._pause.timeout.connect(self._ask)
@@ -56,7 +56,7 @@ class CellReader(QObject):
         answers = [(one, answer) for one, answer in self._answers.items() if one[:2] == spot[:2] and spot.offset in one.offsets]
         return next((answer for one, answer in answers if isinstance(answer, str) or spot.offset < answer.end_offset), "")
 
-    def _questions(self) -> list[Question]:
+    def _questions(self) -> list[CellsQuestion]:
         wanted = [
             (one.lane.partition, one.lane.node_id, range(max(one.lane.log.start, one.axis.first - AROUND), one.axis.end + AROUND))
             for one in self._picture.lanes
@@ -68,7 +68,7 @@ class CellReader(QObject):
         for tp, node_id, offsets in wanted:
             if (partition := cluster.partition(*tp)) is not None and (replica := partition.replicas.get(node_id)) is not None:
                 state = replica.role, replica.log_end_offset, replica.high_watermark, replica.size_bytes, replica.outline
-                questions.append(Question(tp, node_id, offsets, state))
+                questions.append(CellsQuestion(tp, node_id, offsets, state))
         return questions
 
     def _ask(self) -> None:
@@ -79,8 +79,8 @@ class CellReader(QObject):
             work, take = partial(self._read, missing), partial(self._take, questions)
             self._job = self._context.jobs.start(work, owner=self, on_result=take, on_end=self._ended)
 
-    def _read(self, questions: list[Question], job: Job) -> dict[Question, Cells | str]:
-        answers: dict[Question, Cells | str] = {}
+    def _read(self, questions: list[CellsQuestion], job: Job) -> dict[CellsQuestion, Cells | str]:
+        answers: dict[CellsQuestion, Cells | str] = {}
         for one in questions:
             job.check()
             try:
@@ -90,7 +90,7 @@ class CellReader(QObject):
                 answers[one] = tr_message(str(error))
         return answers
 
-    def _take(self, questions: list[Question], answers: dict[Question, Cells | str]) -> None:
+    def _take(self, questions: list[CellsQuestion], answers: dict[CellsQuestion, Cells | str]) -> None:
         known = self._answers | answers
         self._answers, cells = {one: known[one] for one in questions}, {}
         for one, answer in self._answers.items():

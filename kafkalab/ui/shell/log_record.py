@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from kafkalab.engine.log.cells import Cell
+from kafkalab.engine.log.cells import RecordCell
 from kafkalab.ui.itemmodels.inspected_records import cell_at, record_facts
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.picture.lanes import Spot
@@ -28,7 +28,7 @@ class RecordPane(QWidget):
         super().__init__(context.inspector)
         self.hide()
         self._context, self._picture, self._reader = context, picture, reader
-        self._cell: Cell | None = None
+        self._cell: RecordCell | None = None
         self.title, self._partition = ElidedLabel("", "title"), ElidedLabel("", "muted", fit_name)
         self.facts = FactList(context.selection, lambda _: self._choose_replacement())
         self.problem = label("", "muted", wrap=True)

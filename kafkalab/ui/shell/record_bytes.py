@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 
 from kafkalab.engine.capture.field_nodes import FieldNode, path_at
-from kafkalab.engine.capture.stored_batch import ByteRun, StoredBatch, stored_batch
+from kafkalab.engine.capture.stored_batch import ByteRun, ShownBatch, stored_batch
 from kafkalab.engine.log.pieces import BatchPlace
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.bridge.replica_logs import replica_logs
@@ -35,7 +35,7 @@ class RecordBytesDialog(FormDialog):
             offset=format_offset(offset), partition=f"{topic}-{partition}", node=context.cluster.node_name(node_id)
         )
         super().__init__(context.window, title, note=context.why_not_present(), width=640)
-        self.batch: StoredBatch | None = None
+        self.batch: ShownBatch | None = None
         self._run: ByteRun | None = None
         self.where = label(tr("Reading…"), "muted", wrap=True, selectable=True)
         self.where.setMinimumWidth(1)
@@ -54,13 +54,13 @@ class RecordBytesDialog(FormDialog):
         self.tree.field_chosen.connect(self._light_bytes)
         self.bytes.position_chosen.connect(self._light_field)
 
-        def read(_: Job) -> tuple[BatchPlace | None, StoredBatch]:
+        def read(_: Job) -> tuple[BatchPlace | None, ShownBatch]:
             piece = replica_logs(context.gateway).read_batch(node_id, topic, partition, offset)
             return piece.place, stored_batch(piece, offset, WindowVoice())
 
         context.jobs.start(read, owner=self, on_result=lambda found: self._show(*found), on_error=self._show_failure)
 
-    def _show(self, place: BatchPlace | None, batch: StoredBatch) -> None:
+    def _show(self, place: BatchPlace | None, batch: ShownBatch) -> None:
         assert place is not None, "a batch has a place"
         self.batch = batch
         text = tr("The batch begins at byte {position} of {path}").format(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cell
+from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerEntry, LedgerKind, LedgerStep
 from kafkalab.engine.telemetry.outlines import EpochStart, OutlineKey, OutlineLevel
@@ -56,8 +56,8 @@ def even_segments(end: int, count: int) -> tuple[lv.SegmentFacts, ...]:
     return tuple(lv.SegmentFacts(at * size, (at + 1) * size, 100 * size, 1_000, at == count - 1) for at in range(count))
 
 
-def cell(offset: int, **fields: Any) -> Cell:
-    return Cell(offset, 1_000, b"key", b"value")._replace(**fields)
+def cell(offset: int, **fields: Any) -> RecordCell:
+    return RecordCell(offset, 1_000, b"key", b"value")._replace(**fields)
 
 
 def tell_entry(model: ClusterModel, kind: LedgerKind, first: int, end: int) -> None:

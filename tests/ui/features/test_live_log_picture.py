@@ -11,7 +11,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.ui.bridge.replica_logs import ReplicaLogs
 from kafkalab.ui.features.topics.log_tab import TopicView
-from kafkalab.ui.model.picture.lanes import Kind
+from kafkalab.ui.model.picture.lanes import RecordKind
 from kafkalab.ui.shell.log_focus import show_log
 from tests.support.clients.administration import client_of, write
 from tests.support.window.live_window import LiveWindow, live, window_lab
@@ -34,10 +34,10 @@ def test_a_replaced_record_becomes_a_hole_and_the_past_has_no_keys(qtbot: QtBot,
     (view,) = live.window.findChildren(TopicView)
     picture, pane = view.picture, view.panel.record
 
-    def all_lanes_show(*kinds: Kind) -> bool:
+    def all_lanes_show(*kinds: RecordKind) -> bool:
         return [tuple(map(lane.kind_at, range(3))) for lane in picture.lanes] == [kinds] * 3
 
-    live.wait(lambda: all_lanes_show(Kind.REPLACED, Kind.COMMITTED, Kind.COMMITTED))
+    live.wait(lambda: all_lanes_show(RecordKind.REPLACED, RecordKind.COMMITTED, RecordKind.COMMITTED))
     before_ms = live.context.cluster.now_ms
     qtbot.mouseClick(picture, Qt.MouseButton.LeftButton, pos=picture.lanes[2].box(0, 1).center().toPoint())
     live.wait(lambda: {("key", "fig"), ("replaced by", "2")} <= {(fact.label, fact.value) for fact in pane.facts.facts()})
@@ -45,8 +45,8 @@ def test_a_replaced_record_becomes_a_hole_and_the_past_has_no_keys(qtbot: QtBot,
 
     live.lab.roll_log("prices")
     live.lab.clean_log("prices")
-    live.wait(lambda: all_lanes_show(Kind.HOLE, Kind.COMMITTED, Kind.COMMITTED) and not pane.bytes_button.isEnabled())
+    live.wait(lambda: all_lanes_show(RecordKind.HOLE, RecordKind.COMMITTED, RecordKind.COMMITTED) and not pane.bytes_button.isEnabled())
 
     live.context.show_moment(before_ms)
-    live.wait(lambda: live.context.is_past and picture.lanes[0].kind_at(0) is not Kind.HOLE)
+    live.wait(lambda: live.context.is_past and picture.lanes[0].kind_at(0) is not RecordKind.HOLE)
     assert not any(lane.cells for lane in picture.lanes)

@@ -10,7 +10,7 @@ import pytest
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.comparison import differences, value_words
-from kafkalab.ui.model.history import History, Replay
+from kafkalab.ui.model.history import ModelHistory, Replay
 from kafkalab.ui.model.states import NodeState
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
@@ -19,7 +19,7 @@ class Story:
     """A small sample cluster that feeds a history."""
 
     def __init__(self) -> None:
-        self.cluster, self.history = SampleCluster(topics=[TopicSpec("orders", 2)], session_timeout_ms=1_000), History(ClusterModel())
+        self.cluster, self.history = SampleCluster(topics=[TopicSpec("orders", 2)], session_timeout_ms=1_000), ModelHistory(ClusterModel())
         self.run(500)
 
     def run(self, span_ms: float, *more: ev.Event, step_ms: float = 250) -> float:

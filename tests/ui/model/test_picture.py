@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.engine.telemetry.outlines import EpochStart, TransactionRange, Truncation
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.picture.geometry import Axis, LabelRows, round_up
-from kafkalab.ui.model.picture.lanes import Epoch, Kind, Lane, cell_words, text_of
+from kafkalab.ui.model.picture.lanes import Epoch, LogLane, RecordKind, cell_words, text_of
 from kafkalab.ui.model.picture.scenes import group_scene, topic_scene
 from kafkalab.ui.model.picture.viewport import Fit, Viewport
 from tests.support.window import telemetry_samples as samples
@@ -34,11 +34,11 @@ def viewport_of(end: int, tail: int = 0) -> Viewport:
     return viewport
 
 
-def lane_of(model: ClusterModel, node_id: int) -> Lane:
+def lane_of(model: ClusterModel, node_id: int) -> LogLane:
     return next(lane for make in scene_of(model).lanes if (lane := make()).node_id == node_id)
 
 
-def kinds(lane: Lane, *offsets: int) -> list[Kind | None]:
+def kinds(lane: LogLane, *offsets: int) -> list[RecordKind | None]:
     return [lane.kind_at(offset) for offset in offsets]
 
 
@@ -134,10 +134,10 @@ def test_the_tail_reaches_every_replica() -> None:
 def test_records_are_deleted_committed_or_not_replicated(model: ClusterModel) -> None:
     segments = even_segments(9_000, 3)
     tell_log(model, 9_000, high_watermark=8_000, segments=segments)
-    assert Kind.DELETED not in [span.kind for span in lane_of(model, 1).spans]
+    assert RecordKind.DELETED not in [span.kind for span in lane_of(model, 1).spans]
     tell_log(model, 9_000, start=4_500, high_watermark=8_000, segments=segments)
     found = kinds(lane_of(model, 1), 0, 4_499, 4_500, 7_999, 8_000, 9_000)
-    assert found == [Kind.DELETED, Kind.DELETED, Kind.COMMITTED, Kind.COMMITTED, Kind.UNREPLICATED, None]
+    assert found == [RecordKind.DELETED, RecordKind.DELETED, RecordKind.COMMITTED, RecordKind.COMMITTED, RecordKind.UNREPLICATED, None]
     assert [mark.words for mark in scene_of(model).marks][:2] == ["high watermark 8,000", "log start 4,500"]
 
 
@@ -159,8 +159,14 @@ def test_segments_that_a_broker_leaves_out_are_named(model: ClusterModel) -> Non
 def test_a_doomed_tail_is_lost_as_far_as_it_was_acknowledged(model: ClusterModel) -> None:
     diverge(model)
     tell_entry(model, "lost", 8, 11)
-    assert kinds(lane_of(model, 1), 7, 8, 10, 11, 12) == [Kind.COMMITTED, Kind.LOST, Kind.LOST, Kind.DOOMED, Kind.DOOMED]
-    assert kinds(lane_of(model, 2), 8, 10) == [Kind.COMMITTED, Kind.UNREPLICATED], "other records at the same offsets"
+    assert kinds(lane_of(model, 1), 7, 8, 10, 11, 12) == [
+        RecordKind.COMMITTED,
+        RecordKind.LOST,
+        RecordKind.LOST,
+        RecordKind.DOOMED,
+        RecordKind.DOOMED,
+    ]
+    assert kinds(lane_of(model, 2), 8, 10) == [RecordKind.COMMITTED, RecordKind.UNREPLICATED], "other records at the same offsets"
     assert scene_of(model).epochs == [Epoch(0, 8, 0), Epoch(8, 11, 1)]
 
 
@@ -170,8 +176,8 @@ def test_after_the_truncation_the_tail_is_shown_as_gone(model: ClusterModel) -> 
     epochs, cut = (EpochStart(0, 0), EpochStart(1, 8)), Truncation(8, 13, model.now_ms)
     tell_log(model, 11, on=(1,), high_watermark=10, epochs=epochs, truncation=cut)
     lane = lane_of(model, 1)
-    assert kinds(lane, 8, 12) == [Kind.COMMITTED, None]
-    assert [span[:3] for span in lane.spans if span.is_gone] == [(8, 13, Kind.DOOMED), (8, 13, Kind.LOST)]
+    assert kinds(lane, 8, 12) == [RecordKind.COMMITTED, None]
+    assert [span[:3] for span in lane.spans if span.is_gone] == [(8, 13, RecordKind.DOOMED), (8, 13, RecordKind.LOST)]
     assert not any(span.is_gone for span in lane_of(model, 2).spans)
     assert scene_of(model).logs[ORDERS] == range(13)
     of_leader = topic_scene(model, model.topics["orders"]).lanes[0]()
@@ -182,18 +188,18 @@ def test_doubled_records_and_holes(model: ClusterModel) -> None:
     tell_log(model, 20, holes=((2, 4), (6, 7)))
     tell_entry(model, "duplicated", 10, 12)
     lane = lane_of(model, 1)
-    assert [offset for offset in range(20) if lane.kind_at(offset) is Kind.HOLE] == [2, 3, 6]
-    assert [offset for offset in range(20) if lane.kind_at(offset) is Kind.DOUBLED] == [10, 11]
-    assert lane.kind_at(0, None, is_read=True) is Kind.HOLE
-    assert lane.kind_at(0, cell(0, replaced_by=5)) is Kind.REPLACED
+    assert [offset for offset in range(20) if lane.kind_at(offset) is RecordKind.HOLE] == [2, 3, 6]
+    assert [offset for offset in range(20) if lane.kind_at(offset) is RecordKind.DOUBLED] == [10, 11]
+    assert lane.kind_at(0, None, is_read=True) is RecordKind.HOLE
+    assert lane.kind_at(0, cell(0, replaced_by=5)) is RecordKind.REPLACED
 
 
 def test_a_record_that_was_read_tells_whether_it_is_in_a_transaction(model: ClusterModel) -> None:
     tell_log(model, 20, stable=(10, 7), transactions=(TransactionRange(2, 5, 6, True), TransactionRange(10, 14, 7, False)))
     lane = lane_of(model, 1)
-    assert kinds(lane, 4, 5, 11, 14) == [Kind.ABORTED, Kind.COMMITTED, Kind.OPEN, Kind.COMMITTED]
-    assert lane.kind_at(11, cell(11)) is Kind.COMMITTED, "of another producer"
-    assert lane.kind_at(14, cell(14, standing="open")) is Kind.OPEN
+    assert kinds(lane, 4, 5, 11, 14) == [RecordKind.ABORTED, RecordKind.COMMITTED, RecordKind.OPEN, RecordKind.COMMITTED]
+    assert lane.kind_at(11, cell(11)) is RecordKind.COMMITTED, "of another producer"
+    assert lane.kind_at(14, cell(14, standing="open")) is RecordKind.OPEN
     assert "last stable offset 10" in [mark.words for mark in scene_of(model).marks]
 
 
@@ -204,7 +210,7 @@ def test_the_lanes_of_a_group_add_up_to_its_lag() -> None:
     lanes = [make() for make in group_scene(model, model.groups["billing"]).lanes]
     assert sum(lane.log.stop - lane.marks[0].offset for lane in lanes) == model.groups["billing"].lag > 0
     read = lanes[0].marks[0].offset
-    assert kinds(lanes[0], read - 1, read) == [Kind.READ, Kind.COMMITTED]
+    assert kinds(lanes[0], read - 1, read) == [RecordKind.READ, RecordKind.COMMITTED]
 
 
 def test_the_lanes_name_replicas_that_are_offline_or_eligible() -> None:

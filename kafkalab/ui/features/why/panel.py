@@ -9,7 +9,7 @@ from PySide6.QtCore import QPointF, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
-from kafkalab.engine.why.chain import Step
+from kafkalab.engine.why.chain import ChainStep
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.answers import Answer, answer, link_of
 from kafkalab.ui.model.changes import Part
@@ -42,7 +42,7 @@ class StepRow(QWidget):
 
     chosen = Signal()
 
-    def __init__(self, context: WindowContext, step: Step, *, is_first: bool, is_last: bool) -> None:
+    def __init__(self, context: WindowContext, step: ChainStep, *, is_first: bool, is_last: bool) -> None:
         super().__init__()
         self._context, self.step = context, step
         self._is_first, self._is_last = is_first, is_last

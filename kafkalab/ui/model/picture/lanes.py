@@ -11,7 +11,7 @@ from types import MappingProxyType
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cell
+from kafkalab.engine.log.cells import RecordCell
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.links import Link
@@ -19,7 +19,7 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import format_bytes, format_offset
 
 
-class Kind(StrEnum):
+class RecordKind(StrEnum):
     """What records are. Where two kinds overlap, the later one shows."""
 
     COMMITTED = "committed"
@@ -36,37 +36,39 @@ class Kind(StrEnum):
     LOST = "lost"
 
 
-KIND_WORDS: Final[Mapping[Kind, str]] = MappingProxyType(
+KIND_WORDS: Final[Mapping[RecordKind, str]] = MappingProxyType(
     {
-        Kind.COMMITTED: translatable("committed"),
-        Kind.READ: translatable("already read"),
-        Kind.UNREPLICATED: translatable("not replicated yet"),
-        Kind.OFFLINE: translatable("as last reported"),
-        Kind.REPLACED: translatable("replaced by a newer record"),
-        Kind.ABORTED: translatable("aborted transaction"),
-        Kind.OPEN: translatable("open transaction"),
-        Kind.DOUBLED: translatable("written twice"),
-        Kind.HOLE: translatable("removed by compaction"),
-        Kind.DELETED: translatable("before the log start"),
-        Kind.DOOMED: translatable("not in the leader's log"),
-        Kind.LOST: translatable("acknowledged, but lost"),
+        RecordKind.COMMITTED: translatable("committed"),
+        RecordKind.READ: translatable("already read"),
+        RecordKind.UNREPLICATED: translatable("not replicated yet"),
+        RecordKind.OFFLINE: translatable("as last reported"),
+        RecordKind.REPLACED: translatable("replaced by a newer record"),
+        RecordKind.ABORTED: translatable("aborted transaction"),
+        RecordKind.OPEN: translatable("open transaction"),
+        RecordKind.DOUBLED: translatable("written twice"),
+        RecordKind.HOLE: translatable("removed by compaction"),
+        RecordKind.DELETED: translatable("before the log start"),
+        RecordKind.DOOMED: translatable("not in the leader's log"),
+        RecordKind.LOST: translatable("acknowledged, but lost"),
     }
 )
-KIND_TONES: Final[Mapping[Kind, Tone]] = MappingProxyType(
-    {Kind.LOST: Tone.ERROR, Kind.DOUBLED: Tone.ERROR, Kind.DOOMED: Tone.WARN, Kind.OPEN: Tone.WARN}
+KIND_TONES: Final[Mapping[RecordKind, Tone]] = MappingProxyType(
+    {RecordKind.LOST: Tone.ERROR, RecordKind.DOUBLED: Tone.ERROR, RecordKind.DOOMED: Tone.WARN, RecordKind.OPEN: Tone.WARN}
 )
 """Of the kinds that ask for attention."""
-RANK: Final[Mapping[Kind, int]] = MappingProxyType({kind: rank for rank, kind in enumerate(Kind)})
-_TRANSACTION_KINDS: Final[Mapping[str, Kind]] = MappingProxyType({"open": Kind.OPEN, "aborted": Kind.ABORTED, "abort": Kind.ABORTED})
+RANK: Final[Mapping[RecordKind, int]] = MappingProxyType({kind: rank for rank, kind in enumerate(RecordKind)})
+_TRANSACTION_KINDS: Final[Mapping[str, RecordKind]] = MappingProxyType(
+    {"open": RecordKind.OPEN, "aborted": RecordKind.ABORTED, "abort": RecordKind.ABORTED}
+)
 KEY_CHARACTERS_MAX: Final = 64
 
 
-class Span(NamedTuple):
+class RecordSpan(NamedTuple):
     """Records of one kind."""
 
     first: int
     end: int
-    kind: Kind
+    kind: RecordKind
     note: str = ""  # written below the records; empty: the legend says enough
     is_gone: bool = False  # the log no longer has them, and may have other records at their offsets
 
@@ -76,7 +78,7 @@ class Span(NamedTuple):
         return self.note or tr(KIND_WORDS[self.kind])
 
 
-class Mark(NamedTuple):
+class OffsetMark(NamedTuple):
     """A line before an offset."""
 
     offset: int
@@ -95,7 +97,7 @@ class Spot(NamedTuple):
 
 
 @dataclass(slots=True)
-class Lane:
+class LogLane:
     """The log of one replica."""
 
     link: Link
@@ -109,15 +111,15 @@ class Lane:
     colour: int = -1  # of the topic
     log: range = range(0)  # the offsets in its files
     is_reported: bool = False  # otherwise an empty ``log`` says nothing
-    spans: list[Span] = field(default_factory=list)
+    spans: list[RecordSpan] = field(default_factory=list)
     holes: Sequence[tuple[int, int]] = ()  # sorted; not among the spans, because there are hundreds
     holes_from: int = 0  # before it, only the segments tell how many offsets are empty
     segments: Sequence[SegmentFacts] = ()
     omitted: str = ""  # the words for older segments than those, which the broker leaves out
-    marks: list[Mark] = field(default_factory=list)  # the most important first
+    marks: list[OffsetMark] = field(default_factory=list)  # the most important first
     diverges_at: int = -1
 
-    def kind_at(self, offset: int, cell: Cell | None = None, *, is_read: bool = False) -> Kind | None:
+    def kind_at(self, offset: int, cell: RecordCell | None = None, *, is_read: bool = False) -> RecordKind | None:
         """What the record at an offset is; None outside the log.
 
         :param is_read: the replica was asked for the offset, so that ``cell`` is None only if there is no record.
@@ -127,11 +129,11 @@ class Lane:
         kinds = [span.kind for span in self.spans if span.first <= offset < span.end and not span.is_gone]
         if cell is not None:
             # The range of a transaction also covers what other producers wrote meanwhile.
-            kinds = [kind for kind in kinds if kind not in (Kind.OPEN, Kind.ABORTED)]
+            kinds = [kind for kind in kinds if kind not in (RecordKind.OPEN, RecordKind.ABORTED)]
             kinds += [_TRANSACTION_KINDS[cell.standing]] if cell.standing in _TRANSACTION_KINDS else []
-            kinds += [Kind.REPLACED] if cell.replaced_by >= 0 else []
+            kinds += [RecordKind.REPLACED] if cell.replaced_by >= 0 else []
         if (is_read and cell is None) or self.holes_within(offset, offset + 1):
-            kinds.append(Kind.HOLE)
+            kinds.append(RecordKind.HOLE)
         return max(kinds, key=RANK.__getitem__, default=None)
 
     def holes_within(self, first: int, end: int) -> Sequence[tuple[int, int]]:
@@ -167,7 +169,7 @@ class Lane:
         for span in self.spans:
             yield f"{span.words}: {range_words(span.first, span.end)}"
         if removed := sum(one.empty_offsets for one in self.segments):
-            yield f"{tr(KIND_WORDS[Kind.HOLE])}: {format_offset(removed)}"
+            yield f"{tr(KIND_WORDS[RecordKind.HOLE])}: {format_offset(removed)}"
         yield from (mark.words for mark in self.marks)
 
 
@@ -186,22 +188,22 @@ class Scene:
     subject: Link | None = None  # the picture starts anew when this changes
     logs: Mapping[TopicPartition, range] = field(default_factory=dict)  # where there is something to see; in the order of the lanes
     tail: int = 0  # how many of them, before the ends, are of interest
-    lanes: Sequence[Callable[[], Lane]] = ()
+    lanes: Sequence[Callable[[], LogLane]] = ()
     is_one_partition: bool = False  # then the lanes share an axis, epochs and marks
     epochs: Sequence[Epoch] = ()
-    marks: Sequence[Mark] = ()
+    marks: Sequence[OffsetMark] = ()
 
     def row_of(self, partition: TopicPartition) -> int:
         """The number of a partition's first lane, -1 if it has none."""
         return next((row for row, one in enumerate(self.logs) if one == partition), -1)
 
-    def lane_of(self, spot: Spot) -> Lane | None:
+    def lane_of(self, spot: Spot) -> LogLane | None:
         """The lane that shows a record."""
         row = self.row_of(spot.partition)
         lanes = (make() for make in (self.lanes if self.is_one_partition else self.lanes[row : row + 1]))
         return next((lane for lane in lanes if (lane.partition, lane.node_id) == spot[:2]), None)
 
-    def facts(self) -> Iterator[tuple[Lane, str]]:
+    def facts(self) -> Iterator[tuple[LogLane, str]]:
         """Each lane, with all that it shows in words."""
         for make in self.lanes:
             lane = make()
@@ -231,7 +233,7 @@ def text_of(data: bytes) -> str:
         return data[: error.start].decode() if error.reason == "unexpected end of data" and error.start else data.hex(" ")
 
 
-def cell_words(cell: Cell) -> str:
+def cell_words(cell: RecordCell) -> str:
     """What a cell says: its key, or the value of a record without one."""
     if cell.is_marker:
         return tr("commit", "marker") if cell.standing == "commit" else tr("abort", "marker")

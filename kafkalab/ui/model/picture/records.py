@@ -9,7 +9,7 @@ from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.divergence import diverges_at
 from kafkalab.ui.model.entities import Partition, Replica
-from kafkalab.ui.model.picture.lanes import KIND_WORDS, Epoch, Kind, Lane, Span
+from kafkalab.ui.model.picture.lanes import KIND_WORDS, Epoch, LogLane, RecordKind, RecordSpan
 from kafkalab.ui.model.states import ReplicaRole
 from kafkalab.ui.theme.formats import format_clock_second, short_name
 
@@ -34,7 +34,7 @@ def epochs_of(replica: Replica) -> list[Epoch]:
     return [Epoch(first, end, number) for (number, first), (_, end) in pairwise(starts) if first < end]
 
 
-def fill_lane(lane: Lane, cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> None:
+def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> None:
     """Give a lane the records of a replica, as far as ``lane.log`` reaches.
 
     :param is_alone: the other replicas have no lanes, so this one also shows what they have lost.
@@ -44,7 +44,11 @@ def fill_lane(lane: Lane, cluster: ClusterModel, partition: Partition, replica: 
     is_main = replica is main_replica(partition)
     lane.omitted, lane.is_reported = _omitted_words(replica), replica.log_end_offset >= 0
     spans = [
-        *([Span(lane.log.start, lane.segments[0].base_offset, Kind.COMMITTED, lane.omitted)] if lane.omitted and is_main else []),
+        *(
+            [RecordSpan(lane.log.start, lane.segments[0].base_offset, RecordKind.COMMITTED, lane.omitted)]
+            if lane.omitted and is_main
+            else []
+        ),
         *_replication(partition, replica, lane),
         *_transactions(cluster, replica, has_notes=is_main),
         *_doubled(cluster, lane, has_notes=is_main),
@@ -67,45 +71,45 @@ def _omitted_words(replica: Replica) -> str:
     return trn("{n} older segment, drawn without its details", "{n} older segments, drawn without their details", count)
 
 
-def _replication(partition: Partition, replica: Replica, lane: Lane) -> Iterator[Span]:
+def _replication(partition: Partition, replica: Replica, lane: LogLane) -> Iterator[RecordSpan]:
     start, end = replica.log_start_offset, lane.log.stop if lane.diverges_at < 0 else lane.diverges_at
-    yield Span(lane.log.start, start, Kind.DELETED)
+    yield RecordSpan(lane.log.start, start, RecordKind.DELETED)
     if replica.role is ReplicaRole.OFFLINE:
-        yield Span(start, end, Kind.OFFLINE)
+        yield RecordSpan(start, end, RecordKind.OFFLINE)
     else:
         committed = min(max(start, partition.high_watermark), end)
-        yield Span(start, committed, Kind.COMMITTED)
-        yield Span(committed, end, Kind.UNREPLICATED)
+        yield RecordSpan(start, committed, RecordKind.COMMITTED)
+        yield RecordSpan(committed, end, RecordKind.UNREPLICATED)
 
 
-def _transactions(cluster: ClusterModel, replica: Replica, *, has_notes: bool) -> Iterator[Span]:
-    aborted, opened = (tr(KIND_WORDS[kind]) if has_notes else "" for kind in (Kind.ABORTED, Kind.OPEN))
+def _transactions(cluster: ClusterModel, replica: Replica, *, has_notes: bool) -> Iterator[RecordSpan]:
+    aborted, opened = (tr(KIND_WORDS[kind]) if has_notes else "" for kind in (RecordKind.ABORTED, RecordKind.OPEN))
     for one in replica.outline.transactions:
         if one.is_aborted:
-            yield Span(one.first_offset, one.end_offset, Kind.ABORTED, aborted)
+            yield RecordSpan(one.first_offset, one.end_offset, RecordKind.ABORTED, aborted)
             continue
         names = (name for name, known in cluster.transactions.items() if has_notes and known.producer_id == one.producer_id)
         note = next((tr("open transaction {name}").format(name=short_name(name)) for name in names), opened)
-        yield Span(one.first_offset, one.end_offset, Kind.OPEN, note)
+        yield RecordSpan(one.first_offset, one.end_offset, RecordKind.OPEN, note)
 
 
-def _doubled(cluster: ClusterModel, lane: Lane, *, has_notes: bool) -> Iterator[Span]:
+def _doubled(cluster: ClusterModel, lane: LogLane, *, has_notes: bool) -> Iterator[RecordSpan]:
     for entry in cluster.ledger.duplicated(*lane.partition):
         note = trn("{n} record was written twice", "{n} records were written twice", entry.records) if has_notes else ""
-        yield Span(entry.start_offset, entry.end_offset, Kind.DOUBLED, note)
+        yield RecordSpan(entry.start_offset, entry.end_offset, RecordKind.DOUBLED, note)
 
 
-def _doomed(replica: Replica, first: int) -> Iterator[Span]:
+def _doomed(replica: Replica, first: int) -> Iterator[RecordSpan]:
     if first >= 0:
         note = trn("diverges: {n} record will be truncated", "diverges: {n} records will be truncated", replica.log_end_offset - first)
-        yield Span(first, replica.log_end_offset, Kind.DOOMED, note)
+        yield RecordSpan(first, replica.log_end_offset, RecordKind.DOOMED, note)
     if (cut := replica.outline.truncation) is not None:
         count, time = cut.end_offset - cut.first_offset, format_clock_second(cut.at_ms)
         note = trn("{n} record was truncated at {time}", "{n} records were truncated at {time}", count, time=time)
-        yield Span(cut.first_offset, cut.end_offset, Kind.DOOMED, note, is_gone=True)
+        yield RecordSpan(cut.first_offset, cut.end_offset, RecordKind.DOOMED, note, is_gone=True)
 
 
-def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[Span]:
+def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[RecordSpan]:
     """Offsets are used again after a truncation, so only the leader epoch tells whether a replica still has lost records."""
     entries = cluster.ledger.lost(*partition.topic_partition)
     epochs = {epoch.number: epoch for epoch in epochs_of(replica)} if entries else {}
@@ -115,9 +119,9 @@ def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_a
         if epoch is not None and epoch.first < end and first < epoch.end:
             count = min(entry.records, min(end, epoch.end) - first)
             note = trn("{n} acknowledged record that the leader lacks", "{n} acknowledged records that the leader lacks", count)
-            yield Span(first, min(end, epoch.end), Kind.LOST, note)
+            yield RecordSpan(first, min(end, epoch.end), RecordKind.LOST, note)
         elif is_alone or replica is keeper:
             note = trn("{n} acknowledged record was lost", "{n} acknowledged records were lost", entry.records)
             if (cut := replica.outline.truncation) is not None and cut.first_offset <= first < cut.end_offset:
                 note += " · " + tr("truncated at {time}").format(time=format_clock_second(cut.at_ms))
-            yield Span(first, end, Kind.LOST, note, is_gone=True)
+            yield RecordSpan(first, end, RecordKind.LOST, note, is_gone=True)

@@ -11,7 +11,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Replica, Topic
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.offsets import sampled_position
-from kafkalab.ui.model.picture.lanes import Kind, Lane, Mark, Scene, Span
+from kafkalab.ui.model.picture.lanes import LogLane, OffsetMark, RecordKind, RecordSpan, Scene
 from kafkalab.ui.model.picture.records import epochs_of, fill_lane, log_of, main_replica
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate, short_name
@@ -69,9 +69,9 @@ def _tail(partition: Partition, end: int) -> int:
 # --- lanes -----------------------------------------------------------------------------------------
 
 
-def _lane(cluster: ClusterModel, partition: Partition, replica: Replica | None, log: range, *, is_alone: bool = True) -> Lane:
+def _lane(cluster: ClusterModel, partition: Partition, replica: Replica | None, log: range, *, is_alone: bool = True) -> LogLane:
     tp, topic = partition.topic_partition, cluster.topics.get(partition.topic)
-    lane = Lane(partition.link, tp, -1 if replica is None else replica.node_id, str(tp), tip=describe_partition(partition), log=log)
+    lane = LogLane(partition.link, tp, -1 if replica is None else replica.node_id, str(tp), tip=describe_partition(partition), log=log)
     # The scene of a hidden picture can outlive its topic.
     lane.colour = -1 if topic is None else topic.colour
     if replica is not None:
@@ -79,7 +79,7 @@ def _lane(cluster: ClusterModel, partition: Partition, replica: Replica | None, 
     return lane
 
 
-def _replica_lane(cluster: ClusterModel, partition: Partition, replica: Replica) -> Lane:
+def _replica_lane(cluster: ClusterModel, partition: Partition, replica: Replica) -> LogLane:
     """The lane of one replica among those of its partition."""
     lane = _lane(cluster, partition, replica, log_of(replica), is_alone=False)
     node_id, sign = replica.node_id, REPLICA_SIGNS[replica.role]
@@ -99,7 +99,7 @@ def _replica_lane(cluster: ClusterModel, partition: Partition, replica: Replica)
     return lane
 
 
-def _partition_lane(cluster: ClusterModel, partition: Partition) -> Lane:
+def _partition_lane(cluster: ClusterModel, partition: Partition) -> LogLane:
     main = main_replica(partition)
     lane = _lane(cluster, partition, main, log_of(main))
     lane.detail = tr("leader {leader} · in sync {ids}").format(leader=partition.serving_leader, ids=_ids(partition.isr))
@@ -112,7 +112,7 @@ def _partition_lane(cluster: ClusterModel, partition: Partition) -> Lane:
     lane.marks += _offset_marks(partition, partition.high_watermark)
     for one in partition.replicas.values():
         if one.role in (ReplicaRole.BEHIND, ReplicaRole.OFFLINE) and one.log_end_offset >= 0:
-            lane.marks.append(Mark(one.log_end_offset, _replica_words(one), Tone.WARN, is_urgent=True))
+            lane.marks.append(OffsetMark(one.log_end_offset, _replica_words(one), Tone.WARN, is_urgent=True))
     return lane
 
 
@@ -121,7 +121,7 @@ def _readable(place: GroupPartition, partition: Partition) -> range:
     return range(min(max(0, partition.log_start_offset), end), end)
 
 
-def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition) -> Lane:
+def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition) -> LogLane:
     """The lane of a partition that a group reads. It ends where the lag that the window shows elsewhere ends."""
     log, committed = _readable(place, partition), sampled_position(place, partition)[0]
     lane = _lane(cluster, partition, main_replica(partition), log)
@@ -129,7 +129,7 @@ def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, p
     if committed >= 0:
         lane.marks.append(_flag(group, committed))
         if log.start < (read := min(committed, log.stop)):
-            lane.spans.append(Span(log.start, read, Kind.READ))
+            lane.spans.append(RecordSpan(log.start, read, RecordKind.READ))
     lane.marks += _offset_marks(partition, log.stop)
     return lane
 
@@ -137,20 +137,20 @@ def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, p
 # --- marks and words -------------------------------------------------------------------------------
 
 
-def _flag(group: Group, offset: int) -> Mark:
+def _flag(group: Group, offset: int) -> OffsetMark:
     words = tr("{group} reads next: {offset}").format(group=short_name(group.group_id), offset=format_offset(offset))
-    return Mark(offset, words, Tone.TEXT, is_urgent=True, is_flag=True)
+    return OffsetMark(offset, words, Tone.TEXT, is_urgent=True, is_flag=True)
 
 
-def _offset_marks(partition: Partition, high_watermark: int, *, is_urgent: bool = False) -> Iterator[Mark]:
+def _offset_marks(partition: Partition, high_watermark: int, *, is_urgent: bool = False) -> Iterator[OffsetMark]:
     """:param is_urgent: the high watermark is also named while it is out of sight."""
     stable, start = partition.last_stable_offset, partition.log_start_offset
     if high_watermark >= 0:
-        yield Mark(high_watermark, tr("high watermark {offset}").format(offset=format_offset(high_watermark)), Tone.ACCENT, is_urgent)
+        yield OffsetMark(high_watermark, tr("high watermark {offset}").format(offset=format_offset(high_watermark)), Tone.ACCENT, is_urgent)
     if partition.open_producer_id >= 0 and stable < high_watermark:
-        yield Mark(stable, tr("last stable offset {offset}").format(offset=format_offset(stable)), Tone.WARN, partition.is_held_long)
+        yield OffsetMark(stable, tr("last stable offset {offset}").format(offset=format_offset(stable)), Tone.WARN, partition.is_held_long)
     if start > 0:
-        yield Mark(start, tr("log start {offset}").format(offset=format_offset(start)), Tone.MUTED)
+        yield OffsetMark(start, tr("log start {offset}").format(offset=format_offset(start)), Tone.MUTED)
 
 
 def _anomalies(partition: Partition) -> Iterator[str]:

@@ -10,10 +10,21 @@ from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.cells import Cell, Cells
+from kafkalab.engine.log.cells import Cells, RecordCell
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.picture.geometry import Axis, LabelRows
-from kafkalab.ui.model.picture.lanes import KIND_TONES, KIND_WORDS, RANK, Kind, Lane, Mark, Scene, Span, cell_words, range_words
+from kafkalab.ui.model.picture.lanes import (
+    KIND_TONES,
+    KIND_WORDS,
+    RANK,
+    LogLane,
+    OffsetMark,
+    RecordKind,
+    RecordSpan,
+    Scene,
+    cell_words,
+    range_words,
+)
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_offset
@@ -33,17 +44,17 @@ BAR_WIDTH_MIN: Final = 3.0
 BAR_RADIUS: Final = 1.0
 SEGMENT_WIDTH_MIN: Final = 8.0
 TICKS_APART_MIN: Final = 70
-_ALWAYS_SEEN: Final = frozenset({*KIND_TONES, Kind.UNREPLICATED})
+_ALWAYS_SEEN: Final = frozenset({*KIND_TONES, RecordKind.UNREPLICATED})
 
 
 class Placed(NamedTuple):
     """A lane that is in sight."""
 
     row: int
-    lane: Lane
+    lane: LogLane
     axis: Axis
     top: float  # of its records
-    cells: dict[int, Cell]  # by offset
+    cells: dict[int, RecordCell]  # by offset
     read: range  # the offsets that ``cells`` covers
 
     def box(self, first: int, end: int) -> QRectF:
@@ -51,12 +62,12 @@ class Placed(NamedTuple):
         left = self.axis.x_of(first)
         return QRectF(left, self.top, max(BAR_WIDTH_MIN, self.axis.x_of(end) - left - CELL_GAP * self.axis.has_cells), CELL_HEIGHT)
 
-    def kind_at(self, offset: int) -> Kind | None:
+    def kind_at(self, offset: int) -> RecordKind | None:
         """What the record at an offset is."""
         return self.lane.kind_at(offset, self.cells.get(offset), is_read=offset in self.read)
 
 
-class Label(NamedTuple):
+class OffsetsLabel(NamedTuple):
     """Words about some offsets, to which a click leads."""
 
     rect: QRectF
@@ -65,7 +76,7 @@ class Label(NamedTuple):
     tip: str
 
 
-def placed(row: int, lane: Lane, axis: Axis, top: float, cells: Cells | None) -> Placed:
+def placed(row: int, lane: LogLane, axis: Axis, top: float, cells: Cells | None) -> Placed:
     """A lane with the records that were read of it."""
     if cells is None:
         return Placed(row, lane, axis, top, {}, range(0))
@@ -85,9 +96,9 @@ class Drawing:
     def __init__(self, painter: QPainter, theme: Theme, scene: Scene, area: QRectF, names_width: float) -> None:
         self._painter, self._theme, self._scene, self._area, self._names_width = painter, theme, scene, area, names_width
         self._font = ui_font(FONT_SECONDARY_PX)
-        self._legend: dict[Kind, Look] = {}
+        self._legend: dict[RecordKind, Look] = {}
         self._segment_words = ""
-        self.labels: list[Label] = []
+        self.labels: list[OffsetsLabel] = []
 
     def draw(self, lanes: Sequence[Placed]) -> None:
         """Draw the lanes with all that belongs to them."""
@@ -117,7 +128,7 @@ class Drawing:
         draw_text(self._painter, rect, words, self._font, tone, elide=False)
         return rect
 
-    def _look(self, lane: Lane, kind: Kind) -> Look:
+    def _look(self, lane: LogLane, kind: RecordKind) -> Look:
         look = looks_of(self._theme, lane.colour)[kind]
         self._legend.setdefault(kind, look)
         return look
@@ -138,7 +149,7 @@ class Drawing:
             look, box, cell = self._look(lane, kind), one.box(offset, offset + 1), one.cells.get(offset)
             draw_box(self._painter, box, look)
             lines = [] if self._scene.is_one_partition else [_last_digits(offset, box.width() - 4)]
-            if cell is not None and kind is not Kind.HOLE and box.width() > CELL_HEIGHT:
+            if cell is not None and kind is not RecordKind.HOLE and box.width() > CELL_HEIGHT:
                 lines.append(cell_words(cell))
             self._write_in_cell(box, lines, look)
 
@@ -159,7 +170,7 @@ class Drawing:
         lane, axis = one.lane, one.axis
         spans = [span for span in lane.spans if not span.is_gone and span.first < axis.end and axis.first < span.end]
         spans.sort(key=lambda span: RANK[span.kind])
-        below = [span for span in spans if RANK[span.kind] < RANK[Kind.HOLE]]
+        below = [span for span in spans if RANK[span.kind] < RANK[RecordKind.HOLE]]
         self._draw_spans(one, below)
         self._draw_holes(one)
         self._draw_spans(one, spans[len(below) :])
@@ -171,7 +182,7 @@ class Drawing:
                 rounded(self._painter, chip, 3, self._theme.panel, None)
                 self._write(chip.left() + 5, chip.center().y(), words, self._theme.muted)
 
-    def _draw_spans(self, one: Placed, spans: Sequence[Span]) -> None:
+    def _draw_spans(self, one: Placed, spans: Sequence[RecordSpan]) -> None:
         for span in spans:
             if span.kind in _ALWAYS_SEEN or (span.end - span.first) * one.axis.step >= 1:
                 draw_box(self._painter, one.box(span.first, span.end), self._look(one.lane, span.kind), BAR_RADIUS)
@@ -189,7 +200,7 @@ class Drawing:
             left, height = axis.x_of(first), CELL_HEIGHT if share >= 1 else min(CELL_HEIGHT * share, CELL_HEIGHT - 2)
             boxes.append(QRectF(left, one.top, axis.x_of(min(end, exact_from)) - left, height))
         if boxes := [box for box in boxes if box.width()]:
-            look = self._look(lane, Kind.HOLE)
+            look = self._look(lane, RecordKind.HOLE)
             self._fill(boxes, look.fill)
             rounded(self._painter, one.box(lane.log.start, lane.log.stop), BAR_RADIUS, None, look.outline)
 
@@ -235,7 +246,7 @@ class Drawing:
             is_in_sight = span.first < axis.end and axis.first < span.end
             if span.kind not in KIND_TONES and not (is_in_sight and (span.end - span.first) * axis.step >= 1):
                 continue
-            if not is_in_sight and span.is_gone and span.kind is not Kind.LOST:
+            if not is_in_sight and span.is_gone and span.kind is not RecordKind.LOST:
                 continue
             box, words, tone = one.box(span.first, span.end), span.note, self._theme.tone(KIND_TONES.get(span.kind, Tone.MUTED))
             if not is_in_sight:
@@ -249,9 +260,9 @@ class Drawing:
                 corners = ((box.left() + 0.5, 0), (box.left() + 0.5, 4.5), (box.right() - 0.5, 4.5), (box.right() - 0.5, 0))
                 painter.drawPolyline([QPointF(x, top + y) for x, y in corners])
             rect, tip = self._write(found[0], top + 14, words, tone), f"{span.note}\n{range_words(span.first, span.end)}"
-            self.labels.append(Label(rect, one.lane.partition, range(span.first, span.end), tip))
+            self.labels.append(OffsetsLabel(rect, one.lane.partition, range(span.first, span.end), tip))
 
-    def _draw_marks(self, marks: Sequence[Mark], lanes: Sequence[Placed], middle: float, rows: int) -> None:
+    def _draw_marks(self, marks: Sequence[OffsetMark], lanes: Sequence[Placed], middle: float, rows: int) -> None:
         """Lines through the lanes, with their words in rows whose first is at ``middle``."""
         axis, partition = lanes[0].axis, lanes[0].lane.partition
         room = LabelRows(self._names_width - 2, self._area.right() - 4, rows)
@@ -272,9 +283,9 @@ class Drawing:
                 self._draw_line(mark, lanes, x, y)
             if found is not None:
                 rect = self._write(found[0], y, words, tone)
-                self.labels.append(Label(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
+                self.labels.append(OffsetsLabel(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
 
-    def _draw_line(self, mark: Mark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
+    def _draw_line(self, mark: OffsetMark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
         """The line leaves out the notes, and a replica that has other records at the offset."""
         ink, last = colour(self._theme.tone(mark.tone)), lanes[-1].top + CELL_HEIGHT
         is_common = self._scene.is_one_partition
@@ -307,7 +318,7 @@ class Drawing:
     def _draw_legend(self) -> None:
         """Name the kinds that are in sight. Without room for all, the ordinary ones are left out."""
         entries: list[tuple[Look | None, str]] = [(None, self._segment_words)] if self._segment_words else []
-        entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in Kind if kind in self._legend]
+        entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in RecordKind if kind in self._legend]
         widths = [text_width(words, self._font) + 44 for _, words in entries]
         while sum(widths) > self._area.width() and len(entries) > 1:
             del entries[0], widths[0]

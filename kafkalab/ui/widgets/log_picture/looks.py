@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QBrush, QPainter, QPen
 
-from kafkalab.ui.model.picture.lanes import Kind
+from kafkalab.ui.model.picture.lanes import RecordKind
 from kafkalab.ui.theme.tokens import RADIUS_FIELD, Theme, ink_on, topic_colour
 from kafkalab.ui.widgets.painting import colour, pen, rounded
 
@@ -36,7 +36,7 @@ def _tinted(panel: str, tone: str, share: float) -> str:
 
 
 @cache
-def looks_of(theme: Theme, topic: int) -> dict[Kind, Look]:
+def looks_of(theme: Theme, topic: int) -> dict[RecordKind, Look]:
     """The looks in the colour of a topic."""
     base = topic_colour(topic, theme)
     pale, amber, red = _tinted(theme.panel, base, PALE), _tinted(theme.panel, theme.warn, TINT), _tinted(theme.panel, theme.error, TINT)
@@ -45,18 +45,18 @@ def looks_of(theme: Theme, topic: int) -> dict[Kind, Look]:
         return QBrush(colour(tone, 70), style)
 
     return {
-        Kind.COMMITTED: Look(base, ink_on(base)),
-        Kind.READ: Look(pale, theme.text),
-        Kind.UNREPLICATED: Look(theme.panel, theme.text, pen(base, 1.5)),
-        Kind.OFFLINE: Look(theme.raised, theme.muted, pen(theme.off, 1.5, (3, 3))),
-        Kind.REPLACED: Look(pale, theme.text, pen(base), is_struck=True),
-        Kind.ABORTED: Look(theme.raised, theme.text, pen(theme.off), hatched(theme.off, Qt.BrushStyle.DiagCrossPattern)),
-        Kind.OPEN: Look(amber, theme.warn, pen(theme.warn, 1.5, (4, 3))),
-        Kind.DOUBLED: Look(red, theme.error, pen(theme.error, 1.5, (7, 2)), sign="×2"),
-        Kind.HOLE: Look(theme.panel, theme.muted, pen(theme.off, 1.0, (1, 3))),
-        Kind.DELETED: Look(theme.raised, theme.muted, None, hatched(theme.muted)),
-        Kind.DOOMED: Look(amber, theme.warn, pen(theme.warn, 1.5), hatched(theme.warn, Qt.BrushStyle.FDiagPattern)),
-        Kind.LOST: Look(red, theme.error, pen(theme.error, 1.5), sign="✕"),
+        RecordKind.COMMITTED: Look(base, ink_on(base)),
+        RecordKind.READ: Look(pale, theme.text),
+        RecordKind.UNREPLICATED: Look(theme.panel, theme.text, pen(base, 1.5)),
+        RecordKind.OFFLINE: Look(theme.raised, theme.muted, pen(theme.off, 1.5, (3, 3))),
+        RecordKind.REPLACED: Look(pale, theme.text, pen(base), is_struck=True),
+        RecordKind.ABORTED: Look(theme.raised, theme.text, pen(theme.off), hatched(theme.off, Qt.BrushStyle.DiagCrossPattern)),
+        RecordKind.OPEN: Look(amber, theme.warn, pen(theme.warn, 1.5, (4, 3))),
+        RecordKind.DOUBLED: Look(red, theme.error, pen(theme.error, 1.5, (7, 2)), sign="×2"),
+        RecordKind.HOLE: Look(theme.panel, theme.muted, pen(theme.off, 1.0, (1, 3))),
+        RecordKind.DELETED: Look(theme.raised, theme.muted, None, hatched(theme.muted)),
+        RecordKind.DOOMED: Look(amber, theme.warn, pen(theme.warn, 1.5), hatched(theme.warn, Qt.BrushStyle.FDiagPattern)),
+        RecordKind.LOST: Look(red, theme.error, pen(theme.error, 1.5), sign="✕"),
     }
 
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.picture.geometry import Axis
-from kafkalab.ui.model.picture.lanes import Kind, segment_words
+from kafkalab.ui.model.picture.lanes import RecordKind, segment_words
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.painter import Painter
@@ -74,7 +74,7 @@ class Overview(QWidget):
                     painter, QRectF(6, 0, axis.x_of(one.lane.segments[0].base_offset) - 8, HEIGHT), one.lane.omitted, font, theme.muted
                 )
             for span in (span for other in self._picture.lanes if other.lane.partition == one.lane.partition for span in other.lane.spans):
-                if span.kind in (Kind.LOST, Kind.DOUBLED):
+                if span.kind in (RecordKind.LOST, RecordKind.DOUBLED):
                     width = max(BAR_WIDTH_MIN, axis.x_of(span.end) - axis.x_of(span.first))
                     painter.fillRect(QRectF(min(axis.x_of(span.first), axis.right - width), HEIGHT - 5, width, 4), colour(theme.error))
             rounded(painter, frame, 3, None, pen(theme.accent, 1.5))

@@ -24,7 +24,7 @@ from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.painter import show_tip
 from kafkalab.ui.theme.tokens import RADIUS_FIELD, STROKE_RING
 from kafkalab.ui.widgets.basic import announce
-from kafkalab.ui.widgets.log_picture.drawing import CELL_HEIGHT, Drawing, Label, Placed, heights, placed
+from kafkalab.ui.widgets.log_picture.drawing import CELL_HEIGHT, Drawing, OffsetsLabel, Placed, heights, placed
 from kafkalab.ui.widgets.painted_view import PaintedView
 from kafkalab.ui.widgets.painting import pen, ring, rounded
 from kafkalab.ui.widgets.regions import HitRegion, Shape
@@ -61,7 +61,7 @@ class LogPicture(PaintedView):
         self.cells: Mapping[tuple[TopicPartition, int], Cells] = {}
         """By partition and broker."""
         self._drawn: object = None
-        self._labels: list[Label] = []
+        self._labels: list[OffsetsLabel] = []
         self._row = 0  # of the lane on which the keys act
         self._grip: tuple[float, int] | None = None  # where a drag began, and by how many offsets it has moved
         self._is_dragging = False
@@ -280,7 +280,7 @@ class LogPicture(PaintedView):
                 return (one, offset) if offset in one.lane.log else None
         return None
 
-    def _label_at(self, point: QPointF) -> Label | None:
+    def _label_at(self, point: QPointF) -> OffsetsLabel | None:
         return next((label for label in self._labels if label.rect.contains(point)), None)
 
     def tip_at(self, point: QPointF) -> str:

@@ -9,7 +9,7 @@ from kafkalab.engine.capture.cutting import HEADERS_MAX
 from kafkalab.engine.capture.field_nodes import FieldNode
 from kafkalab.engine.capture.follow import follow, follow_record, follow_transaction, record_of
 from kafkalab.engine.capture.query import parse_filter
-from kafkalab.engine.capture.retries import Retries
+from kafkalab.engine.capture.retries import RetryFinder
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.capture.tree import request_tree, response_tree
 from kafkalab.engine.capture.wording import answered, tone_of
@@ -112,7 +112,7 @@ def test_a_batch_that_is_sent_again_after_a_lost_answer_is_a_duplicate() -> None
         row_of(produce("t", b"b"), produced("t", 6)),
         row_of(produce("t", b"a"), produced("t", 7)),
     ]
-    retries = Retries()
+    retries = RetryFinder()
     for row in rows:
         retries.read(row)
     assert parse_filter("is:duplicate").select(rows) == rows[-1:]

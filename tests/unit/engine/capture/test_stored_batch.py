@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.capture.field_nodes import FieldNode
-from kafkalab.engine.capture.stored_batch import NEIGHBOURS_MAX, StoredBatch, stored_batch
+from kafkalab.engine.capture.stored_batch import NEIGHBOURS_MAX, ShownBatch, stored_batch
 from kafkalab.engine.log.pieces import LogPiece, read_piece
 from kafkalab.engine.record.compression import Codec
 from kafkalab.engine.record.control import ControlType
@@ -23,7 +23,7 @@ def piece_at(house: House, offset: int) -> LogPiece:
     return read_piece(house.log, house.log.log_end_offset, offset, 0)
 
 
-def shown(house: House, offset: int) -> StoredBatch:
+def shown(house: House, offset: int) -> ShownBatch:
     return stored_batch(piece_at(house, offset), offset, Voice())
 
 

@@ -13,9 +13,9 @@ from kafkalab.engine.ledger import retries, writes
 from kafkalab.engine.ledger.statement import TopicLedger
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerKey, LedgerStep, RecordsLost
-from kafkalab.engine.telemetry.ledger_reports import Attempt, Fate, Given, GroupOffset, LeaderLog, NodeReport, Place, Written
+from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LeaderBounds, LogPlace, NodeReport, WrittenRuns
 
-PLACE = Place(7, "orders", 0)
+PLACE = LogPlace(7, "orders", 0)
 
 
 class Brokers:
@@ -39,24 +39,24 @@ class Brokers:
         self.now_ms += 1
 
     def write(self, start: int, end: int, *, epoch: int = 0, acks: int = 1, client: str = "shop", node: int = 1) -> None:
-        self.report(node, written=[Written(PLACE, epoch, client, acks, False, [start, end, int(self.now_ms)], self.now_ms)])
+        self.report(node, written=[WrittenRuns(PLACE, epoch, client, acks, False, [start, end, int(self.now_ms)], self.now_ms)])
 
     def lead(self, node: int, epoch: int, epochs: Sequence[tuple[int, int]], end: int, start: int = 0) -> None:
-        self.report(node, leaders=[LeaderLog(PLACE, epoch, epochs, start, end, self.now_ms)])
+        self.report(node, leaders=[LeaderBounds(PLACE, epoch, epochs, start, end, self.now_ms)])
 
     def attempt(
-        self, values: str, offset: int, fate: Fate, *, connection: int = 1, epoch: int = 0, at_ms: float | None = None, **batch: Any
+        self, values: str, offset: int, fate: BatchFate, *, connection: int = 1, epoch: int = 0, at_ms: float | None = None, **batch: Any
     ) -> Attempt:
         timestamp = batch.pop("timestamp", 5)
         data = build_batch([Record(index, timestamp, None, value.encode(), ()) for index, value in enumerate(values)], **batch)
         at_ms = self.now_ms if at_ms is None else at_ms
-        error = "REQUEST_TIMED_OUT" if fate is Fate.ERROR else ""
+        error = "REQUEST_TIMED_OUT" if fate is BatchFate.ERROR else ""
         return Attempt(at_ms, (1, connection, 0.0), int(self.now_ms), PLACE, "shop", 1, fate, error, epoch, offset, at_ms, at_ms, data)
 
-    def send(self, values: str, offset: int, fate: Fate = Fate.ACKNOWLEDGED, **more: Any) -> None:
+    def send(self, values: str, offset: int, fate: BatchFate = BatchFate.ACKNOWLEDGED, **more: Any) -> None:
         """A batch with a record for each letter."""
         self.report(attempts=[self.attempt(values, offset, fate, **more)])
-        if fate in (Fate.ACKNOWLEDGED, Fate.UNCONFIRMED):
+        if fate in (BatchFate.ACKNOWLEDGED, BatchFate.UNCONFIRMED):
             self.write(offset, offset + len(values), epoch=more.get("epoch", 0))
 
     def ask(self, offset: int, group: str = "billing", client: str = "app", *, is_commit: bool = False) -> None:
@@ -129,7 +129,7 @@ def test_a_topic_that_is_made_again_begins_at_zero(brokers: Brokers) -> None:
     brokers.lead(2, 1, [(0, 0)], 5)
     brokers.report(deleted_topics=[7])
     assert brokers.levels == {}
-    brokers.report(written=[Written(Place(8, "orders", 0), 0, "shop", 1, False, [0, 3, 0], 0)])
+    brokers.report(written=[WrittenRuns(LogPlace(8, "orders", 0), 0, "shop", 1, False, [0, 3, 0], 0)])
     brokers.write(10, 12)
     assert brokers.summary() == (3, 0, 0, 0, 0)
 
@@ -161,7 +161,7 @@ def test_interleaved_producers_take_bounded_memory_and_keep_exact_counts(brokers
 
 
 def test_a_retry_settles_the_doubt_however_its_batches_are_cut(brokers: Brokers) -> None:
-    brokers.send("abc", 0, Fate.NO_ANSWER)
+    brokers.send("abc", 0, BatchFate.NO_ANSWER)
     assert brokers.summary() == (0, 0, 0, 0, 3)
     brokers.send("a", 3, connection=2)
     brokers.send("bcd", 4, connection=2, timestamp=9)
@@ -172,13 +172,13 @@ def test_a_retry_settles_the_doubt_however_its_batches_are_cut(brokers: Brokers)
 
 def test_reports_may_come_in_any_order(brokers: Brokers) -> None:
     brokers.send("ab", 2, connection=2, at_ms=50)
-    brokers.send("ab", 0, Fate.NO_ANSWER, at_ms=40)
+    brokers.send("ab", 0, BatchFate.NO_ANSWER, at_ms=40)
     assert brokers.summary() == (2, 0, 2, 0, 0)
 
 
 def test_a_retry_may_overtake_the_request_that_it_repeats(brokers: Brokers) -> None:
     brokers.send("ab", 0, connection=2)
-    brokers.send("ab", 2, Fate.NO_ANSWER)
+    brokers.send("ab", 2, BatchFate.NO_ANSWER)
     assert brokers.summary() == (2, 0, 2, 0, 0)
 
 
@@ -186,32 +186,32 @@ def test_a_retry_may_overtake_the_request_that_it_repeats(brokers: Brokers) -> N
 def test_an_unconfirmed_success_stands_unless_the_producer_has_connected_anew(
     brokers: Brokers, connected_ms: float, expected: tuple[int, ...]
 ) -> None:
-    brokers.send("ab", 0, Fate.UNCONFIRMED, connection=2, at_ms=10)
-    brokers.report(attempts=[brokers.attempt("ab", 2, Fate.NO_ANSWER, at_ms=12)._replace(connection=(1, 1, connected_ms))])
+    brokers.send("ab", 0, BatchFate.UNCONFIRMED, connection=2, at_ms=10)
+    brokers.report(attempts=[brokers.attempt("ab", 2, BatchFate.NO_ANSWER, at_ms=12)._replace(connection=(1, 1, connected_ms))])
     assert brokers.summary() == expected
 
 
-@pytest.mark.parametrize("fate", list(Fate))
+@pytest.mark.parametrize("fate", list(BatchFate))
 @pytest.mark.parametrize("producer", [{}, {"producer_id": 4, "producer_epoch": 0, "base_sequence": 0}], ids=["plain", "idempotent"])
-def test_a_broken_connection_hides_order_and_doubt_only(brokers: Brokers, fate: Fate, producer: dict[str, int]) -> None:
+def test_a_broken_connection_hides_order_and_doubt_only(brokers: Brokers, fate: BatchFate, producer: dict[str, int]) -> None:
     brokers.send("ab", 0, fate, **producer)
     names = ("acknowledged", "lost", "duplicated", "reordered", "in_doubt")
     vague = [name for name in names if getattr(brokers.counts, name).is_lower_bound]
-    assert vague == (["reordered", "in_doubt"] if fate in (Fate.NO_ANSWER, Fate.UNCONFIRMED) and not producer else [])
+    assert vague == (["reordered", "in_doubt"] if fate in (BatchFate.NO_ANSWER, BatchFate.UNCONFIRMED) and not producer else [])
 
 
 def test_equal_records_are_no_duplicates_without_a_failure_and_one_failure_explains_one(brokers: Brokers) -> None:
     brokers.send("xx", 0)
-    brokers.send("xx", 2, Fate.UNCONFIRMED, connection=2)
+    brokers.send("xx", 2, BatchFate.UNCONFIRMED, connection=2)
     brokers.send("xx", 4, connection=3, timestamp=6)
     assert brokers.summary() == (6, 0, 0, 0, 0)
-    brokers.send("x", 6, Fate.ERROR, connection=3, timestamp=7)
+    brokers.send("x", 6, BatchFate.ERROR, connection=3, timestamp=7)
     brokers.send("xxx", 7, connection=3, timestamp=7)
     assert brokers.summary() == (9, 0, 1, 0, 0)
 
 
 def test_a_success_that_the_producer_has_not_read_is_taken_back(brokers: Brokers) -> None:
-    brokers.send("ab", 0, Fate.UNCONFIRMED)
+    brokers.send("ab", 0, BatchFate.UNCONFIRMED)
     brokers.lead(2, 1, [], 0)
     assert brokers.summary() == (2, 2, 0, 0, 0)
     brokers.send("ab", 0, connection=2, epoch=1)
@@ -220,14 +220,14 @@ def test_a_success_that_the_producer_has_not_read_is_taken_back(brokers: Brokers
 
 @pytest.mark.parametrize(("kept", "expected"), [(4, (2, 0, 2, 0, 0)), (2, (2, 0, 0, 0, 0)), (0, (2, 2, 0, 0, 0))])
 def test_a_record_is_lost_only_with_its_last_copy(brokers: Brokers, kept: int, expected: tuple[int, ...]) -> None:
-    brokers.send("ab", 0, Fate.ERROR)
+    brokers.send("ab", 0, BatchFate.ERROR)
     brokers.send("ab", 2)
     brokers.lead(2, 1, [(0, 0)] if kept else [], kept)
     assert brokers.summary() == expected
 
 
-@pytest.mark.parametrize("first", [Fate.NO_ANSWER, Fate.UNCONFIRMED])
-def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: Fate) -> None:
+@pytest.mark.parametrize("first", [BatchFate.NO_ANSWER, BatchFate.UNCONFIRMED])
+def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: BatchFate) -> None:
     producer = {"producer_id": 4, "producer_epoch": 0}
     brokers.send("xx", 0, first, base_sequence=0, **producer)
     brokers.send("xx", 0, connection=2, base_sequence=0, **producer)
@@ -237,14 +237,14 @@ def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: Fate) -> Non
 
 def test_new_records_in_the_batch_of_one_retry_overtake_the_next_retry(brokers: Brokers) -> None:
     for values in ("a", "b"):
-        brokers.send(values, -1, Fate.ERROR)
+        brokers.send(values, -1, BatchFate.ERROR)
     brokers.send("ac", 0)
     brokers.send("b", 2)
     assert brokers.counts.reordered.offsets == [(0, 2)]
 
 
 def test_retries_that_were_seen_first_and_in_reverse_order_do_not_make_the_right_order_wrong(brokers: Brokers) -> None:
-    for connection, values, fate in ((2, "ba", Fate.NO_ANSWER), (3, "ab", Fate.ACKNOWLEDGED)):
+    for connection, values, fate in ((2, "ba", BatchFate.NO_ANSWER), (3, "ab", BatchFate.ACKNOWLEDGED)):
         for index, value in enumerate(values):
             brokers.send(value, index if connection == 3 else -1, fate, connection=connection, timestamp=ord(value))
     assert brokers.summary() == (2, 0, 0, 0, 0)
@@ -270,8 +270,8 @@ def test_the_order_is_open_only_for_an_old_batch_soon_after_an_election(
 def test_a_connection_that_ends_quietly_leaves_open_only_what_was_made_before(
     brokers: Brokers, made_ms: int, expected: str, order: int
 ) -> None:
-    last = brokers.attempt("a", 0, Fate.UNCONFIRMED, at_ms=10)._replace(quiet_end_ms=20)
-    later = brokers.attempt("b", 1, Fate.ACKNOWLEDGED, connection=2, at_ms=30, timestamp=made_ms)
+    last = brokers.attempt("a", 0, BatchFate.UNCONFIRMED, at_ms=10)._replace(quiet_end_ms=20)
+    later = brokers.attempt("b", 1, BatchFate.ACKNOWLEDGED, connection=2, at_ms=30, timestamp=made_ms)
     brokers.write(0, 2)
     first, second = (last, later)[::order]
     brokers.report(attempts=[first])
@@ -282,11 +282,11 @@ def test_a_connection_that_ends_quietly_leaves_open_only_what_was_made_before(
 
 def test_a_retry_behind_a_later_batch_is_reordered_and_retries_in_order_are_not(brokers: Brokers) -> None:
     for values in ("ab", "c"):
-        brokers.send(values, -1, Fate.ERROR)
+        brokers.send(values, -1, BatchFate.ERROR)
     brokers.send("ab", 0)
     brokers.send("c", 2)
     assert brokers.summary() == (3, 0, 0, 0, 0)
-    brokers.send("de", -1, Fate.ERROR)
+    brokers.send("de", -1, BatchFate.ERROR)
     brokers.send("f", 3)
     brokers.send("deg", 4)
     assert brokers.summary() == (7, 0, 0, 2, 0)
@@ -299,14 +299,14 @@ def test_old_cases_leave_the_entries_and_stay_in_the_counts(brokers: Brokers, mo
     monkeypatch.setattr(writes, "CASES_MAX", 3)
     monkeypatch.setattr(retries, "SETTLED_PRINTS_MAX", 4)
     for number in range(20):
-        brokers.send(chr(65 + number), 2 * number, Fate.ERROR)
+        brokers.send(chr(65 + number), 2 * number, BatchFate.ERROR)
         brokers.send(chr(65 + number), 2 * number + 1)
     assert str(brokers.counts.duplicated) == "20" and len(brokers.counts.duplicated.entries) < 8
 
 
 def test_a_batch_that_cannot_be_compared_makes_the_counts_lower_bounds(brokers: Brokers) -> None:
-    attempt = brokers.attempt("ab", 0, Fate.NO_ANSWER)
-    rubbish = brokers.attempt("ab", -1, Fate.ERROR, connection=2)
+    attempt = brokers.attempt("ab", 0, BatchFate.NO_ANSWER)
+    rubbish = brokers.attempt("ab", -1, BatchFate.ERROR, connection=2)
     brokers.report(
         attempts=[attempt._replace(batch=attempt.batch[:HEADER_BYTES]), rubbish._replace(batch=rubbish.batch[:-9] + b"\xff" * 9)]
     )
@@ -387,7 +387,7 @@ def test_groups_with_one_client_id_are_not_blamed_for_each_other(brokers: Broker
 
 
 def test_clearing_removes_all_levels(brokers: Brokers) -> None:
-    brokers.send("ab", 0, Fate.NO_ANSWER)
+    brokers.send("ab", 0, BatchFate.NO_ANSWER)
     brokers.ask(-1)
     brokers.give(0, 2)
     assert LedgerKey("orders") in brokers.levels

@@ -15,7 +15,7 @@ from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.recording.blocks import Block, read_blocks
 from kafkalab.engine.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, type_of
 from kafkalab.engine.recording.file import FIRST_LINE
-from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.recording.frames import RecordedFrame
 from kafkalab.engine.recording.recording import Recording
 from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel
 
@@ -53,16 +53,16 @@ def sample(described: inspect.Type) -> Any:
     return _SCALARS[type(described)]
 
 
-def frame_of_everything() -> Frame:
+def frame_of_everything() -> RecordedFrame:
     levels = {sample(type_of(KEYS[name])): sample(type_of(level)) for name, level in LEVELS_BY_KEY.items()}
-    return Frame([sample(type_of(kind)) for kind in EVENTS.values()], levels, 3, START_MS)
+    return RecordedFrame([sample(type_of(kind)) for kind in EVENTS.values()], levels, 3, START_MS)
 
 
 def offsets(step: int, partitions: int = 1) -> dict[Any, Any]:
     return {ReplicaKey(1, "orders", at): ReplicaLevel(True, 0, 0, step * 7_919 + at, step, step * at, 1) for at in range(partitions)}
 
 
-def recording_of(*frames: Frame) -> Recording:
+def recording_of(*frames: RecordedFrame) -> Recording:
     recording = Recording()
     for frame in frames:
         recording.add(*frame)

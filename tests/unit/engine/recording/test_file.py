@@ -17,7 +17,7 @@ from kafkalab.engine.recording.about import About
 from kafkalab.engine.recording.blocks import BLOCK_BYTES_MAX, Block, BlockKind, make_block, write_block
 from kafkalab.engine.recording.classes import type_of
 from kafkalab.engine.recording.file import FIRST_LINE, RecordingError, is_recording, open_recording, save_recording
-from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.recording.frames import RecordedFrame
 from kafkalab.engine.recording.growing_file import GrowingFile
 from kafkalab.engine.recording.recorder import Recorder
 from kafkalab.engine.recording.recording import Recording
@@ -58,7 +58,7 @@ def write(path: Path, *blocks: Block) -> None:
 
 
 def test_a_saved_recording_opens_whole_and_can_be_saved_again(path: Path) -> None:
-    recording = recording_of(frame_of_everything(), Frame([], offsets(1), 3, START_MS + 9))
+    recording = recording_of(frame_of_everything(), RecordedFrame([], offsets(1), 3, START_MS + 9))
     recording.about = About(source="window", title="Lesson", failure_ms=START_MS + 9)
     save_recording(path, recording, ring_of(chunk_of(produce("orders", b"paid"), produced("orders", 4))).read(Cursor()))
     save_recording(path, open_recording(path))
@@ -84,7 +84,7 @@ def test_without_contents_no_key_value_or_header_is_in_the_file(path: Path) -> N
         HeldKey(1, 1): replace(sample(type_of(HeldRequest)), fields=fields),
     }
     ended = replace(sample(type_of(HeldEnded)), outcome="released", detail=f"{fields[1].path}=private")
-    save_recording(path, recording_of(Frame([ended], levels, 0, START_MS)), ring.read(Cursor()), contents=False)
+    save_recording(path, recording_of(RecordedFrame([ended], levels, 0, START_MS)), ring.read(Cursor()), contents=False)
 
     data = b"".join(block.unpack() for block in blocks_of(path))
     assert b"private" not in data and b"card-17" not in data
@@ -96,7 +96,7 @@ def test_without_contents_no_key_value_or_header_is_in_the_file(path: Path) -> N
 
 
 def test_a_file_that_is_cut_or_damaged_anywhere_opens_up_to_there_and_says_so(path: Path) -> None:
-    frames = [Frame([], offsets(step), 0, START_MS + step * 61_000) for step in range(4)]
+    frames = [RecordedFrame([], offsets(step), 0, START_MS + step * 61_000) for step in range(4)]
     save_recording(path, recording_of(*frames))
     whole, counts = path.read_bytes(), set()
     for at in range(len(whole) - 1, len(FIRST_LINE), -37):
@@ -168,7 +168,7 @@ def test_rows_that_no_capture_makes_are_left_out(path: Path, at: int, wrong: obj
     sound = chunk_of(METADATA, {})
     connection, (row,) = unpack(sound)
     unsound = pack(connection, sound.kind, sound.delivery, sound.cause, [(*row[:at], wrong, *row[at + 1 :])])
-    save_recording(path, recording_of(Frame([], {}, 0, START_MS)), ring_of(*unsound, sound).read(Cursor()))
+    save_recording(path, recording_of(RecordedFrame([], {}, 0, START_MS)), ring_of(*unsound, sound).read(Cursor()))
     assert [row.api for row in rows_of(open_recording(path))] == ["Metadata"]
 
 
@@ -259,7 +259,11 @@ def test_a_growing_file_loses_its_oldest_frames_and_keeps_the_state(path: Path) 
 def test_a_flood_of_requests_displaces_only_itself_and_its_end_is_written_last(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(growing_file, "BURST_BYTES", 20_000)
     monkeypatch.setattr(growing_file, "REQUESTS_BYTES", 300_000)
-    recording, growing, ring = recording_of(Frame([KILLED], {}, 0, START_MS)), GrowingFile(path, About()), ring_of(capacity_bytes=100_000)
+    recording, growing, ring = (
+        recording_of(RecordedFrame([KILLED], {}, 0, START_MS)),
+        GrowingFile(path, About()),
+        ring_of(capacity_bytes=100_000),
+    )
     flood, quiet = chunk_of(produce("orders", bytes(1_000)), client_id="flood"), chunk_of(METADATA, client_id="quiet")
     for step in range(30):
         ring.add(CapturedBatch(1, [quiet, *[flood] * 50], {}, {}))

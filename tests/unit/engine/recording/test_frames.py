@@ -11,7 +11,7 @@ from msgspec import inspect, msgpack
 from kafkalab.engine import telemetry
 from kafkalab.engine.common.texts import Translatable
 from kafkalab.engine.recording.classes import EVENTS, KEYS, LEVELS_BY_KEY, classes_in, present_layouts
-from kafkalab.engine.recording.frames import Frame, decode_frames, encode_frame, join_frames
+from kafkalab.engine.recording.frames import RecordedFrame, decode_frames, encode_frame, join_frames
 from kafkalab.engine.telemetry.events import Event, NodeKilled, OffsetMove, OffsetsReset
 from kafkalab.engine.telemetry.levels import Level, PartitionKey, PartitionLevel, TopicKey
 from kafkalab.engine.telemetry.rules import Rule, RuleChanged
@@ -21,12 +21,12 @@ KILLED = {"at_ms": 5.0, "node_id": 1, "cause": "you"}
 PARTITION = [["orders", 0, "partition"], [1, 2, 3, [1], [1]]]
 
 
-def through_bytes(frame: Frame, layouts: Any = None) -> Frame:
+def through_bytes(frame: RecordedFrame, layouts: Any = None) -> RecordedFrame:
     (read,) = decode_frames(join_frames([encode_frame(frame)]), layouts, -math.inf, math.inf)
     return read
 
 
-def read(events: Any = (), levels: Any = (), layouts: Any = None) -> Frame:
+def read(events: Any = (), levels: Any = (), layouts: Any = None) -> RecordedFrame:
     (frame,) = decode_frames(msgpack.encode([[START_MS, 0, events, levels]]), layouts, -math.inf, math.inf)
     return frame
 
@@ -47,7 +47,7 @@ def test_every_class_comes_back_equal(layouts: Any) -> None:
 
 
 def test_a_text_keeps_its_templates_for_translation() -> None:
-    (event,) = through_bytes(Frame([NodeKilled(at_ms=1.0, node_id=1, cause=TEXT)], {}, 0, START_MS)).events
+    (event,) = through_bytes(RecordedFrame([NodeKilled(at_ms=1.0, node_id=1, cause=TEXT)], {}, 0, START_MS)).events
     first = event.cause.values["part0"]
     assert (first.template, first.meaning, first.values) == ("broker {id} lost {count:,} records", "sample", {"id": 2, "count": 12_345})
     assert isinstance(event.cause.values["part1"], Translatable)
@@ -93,4 +93,9 @@ def test_a_level_with_a_wrong_value_is_skipped_alone(wrong: Any) -> None:
 def test_what_cannot_be_encoded_costs_only_itself() -> None:
     huge = RuleChanged(at_ms=1.0, node_id=-1, rule_id=1, rule=Rule(seed=10**30), change="added")
     events = [huge, NodeKilled(at_ms=1.0, node_id=1, cause="/data/\udcff"), NodeKilled(**KILLED)]
-    assert through_bytes(Frame(events, {TopicKey("gone"): None}, 0, START_MS)) == (events[2:], {TopicKey("gone"): None}, 0, START_MS)
+    assert through_bytes(RecordedFrame(events, {TopicKey("gone"): None}, 0, START_MS)) == (
+        events[2:],
+        {TopicKey("gone"): None},
+        0,
+        START_MS,
+    )

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from kafkalab.engine.recording.frames import Frame
+from kafkalab.engine.recording.frames import RecordedFrame
 from kafkalab.engine.recording.recording import Recording
 from kafkalab.engine.telemetry.events import BrokerFenced, NodeKilled, NodeStarted, TopicDeleted
 from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel
@@ -9,7 +9,7 @@ from tests.unit.engine.recording.samples import START_MS, last_levels, offsets, 
 
 def test_frames_come_back_as_they_were_added_across_blocks_and_states() -> None:
     frames = [
-        Frame([TopicDeleted(at_ms=step, node_id=1, topic="t")] * (step % 2), offsets(step, 100), step, START_MS + step * 1_000)
+        RecordedFrame([TopicDeleted(at_ms=step, node_id=1, topic="t")] * (step % 2), offsets(step, 100), step, START_MS + step * 1_000)
         for step in range(130)
     ]
     recording = recording_of(*frames)
@@ -20,7 +20,7 @@ def test_frames_come_back_as_they_were_added_across_blocks_and_states() -> None:
 
 
 def test_times_increase_when_the_clock_stands_or_goes_back() -> None:
-    recording = recording_of(*(Frame([], offsets(step), 0, START_MS - step // 2) for step in range(4)))
+    recording = recording_of(*(RecordedFrame([], offsets(step), 0, START_MS - step // 2) for step in range(4)))
     first, *others = recording.frames()
     assert [frame.levels for frame in recording.frames(first.at_ms)] == [frame.levels for frame in others] != []
 
@@ -54,6 +54,6 @@ def test_the_size_stays_within_its_bound_and_a_copy_does_not_change() -> None:
 
 
 def test_forgetting_the_past_keeps_the_state() -> None:
-    recording = recording_of(Frame([], offsets(1, 2), 0, START_MS), Frame([], offsets(2), 0, START_MS + 5))
+    recording = recording_of(RecordedFrame([], offsets(1, 2), 0, START_MS), RecordedFrame([], offsets(2), 0, START_MS + 5))
     recording.forget_past()
     assert list(recording.frames()) == [([], {**offsets(1, 2), **offsets(2)}, 0, START_MS + 5)]
