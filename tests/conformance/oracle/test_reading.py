@@ -31,6 +31,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers
 from tests.support.apache import apache_kafka
 from tests.support.clients.raw_client import RawClient
+from tests.support.clusters.retention import LATE_RETENTION
 
 WAIT_S: Final = 30.0
 BORN_MS: Final = 1_700_000_000_000
@@ -45,7 +46,7 @@ pytestmark = [
     pytest.mark.timeout(300),
 ]
 
-CONFIG: Final = {"offsets.topic.num.partitions": "1"}
+CONFIG: Final = {"offsets.topic.num.partitions": "1", **LATE_RETENTION}
 APACHE_CONFIG: Final = CONFIG | {"transaction.state.log.num.partitions": "1"}
 TOPICS: Final[Mapping[str, Mapping[str, str]]] = {
     "plain": {},
