@@ -6,8 +6,8 @@ import pkgutil
 import kafkalab
 from kafkalab.records.formats import protobuf
 
-LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin")
-"""The plugin needs pytest, which no bundle has."""
+LEFT_OUT = ("kafkalab.__main__", "kafkalab.testing.plugin", "kafkalab.testing.failed_tests")
+"""The plugin and its recordings of failed tests need pytest, which no bundle has."""
 
 names = [module.name for module in pkgutil.walk_packages(kafkalab.__path__, "kafkalab.") if module.name not in LEFT_OUT]
 for name in names:
