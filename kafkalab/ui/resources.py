@@ -1,14 +1,5 @@
-"""Finds the folder ``resources``: beside the package in a checkout, inside it in an installation."""
+"""The window's way to the folder ``resources``."""
 
-from __future__ import annotations
+from kafkalab.engine.common.resources import resources_dir
 
-from pathlib import Path
-
-
-def resources_dir() -> Path | None:
-    """The folder of fonts, icons, translations and the manual; None if this copy was installed without it."""
-    package = Path(__file__).resolve().parents[1]
-    for candidate in (package / "resources", package.parent / "resources"):
-        if (candidate / "fonts").is_dir():
-            return candidate
-    return None
+__all__ = ["resources_dir"]
