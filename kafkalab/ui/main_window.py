@@ -73,7 +73,7 @@ class MainWindow(QMainWindow):
         self,
         cluster: ClusterModel,
         gateway: CommandGateway,
-        settings: QSettings,
+        settings: QSettings | WindowSettings,
         *,
         meter: FrameMeter | None = None,
         has_cluster: bool = True,
@@ -88,13 +88,15 @@ class MainWindow(QMainWindow):
         self.setDockNestingEnabled(True)
         self.gateway = gateway
         # The cluster is the live model, and the context's that of the moment on show.
-        self.settings = WindowSettings(settings)
+        self.settings = settings if isinstance(settings, WindowSettings) else WindowSettings(settings)
         self.data_folder: Path | None = None
         """The cluster's files; None until the folder is known."""
         self.log_file: Path | None = None
         """None if the log goes to a terminal."""
         self.programs_in_use: Callable[[], Sequence[str]] = tuple
         """The programs that would lose their cluster; closing asks first if there are any."""
+        self.stand_in: MainWindow | None = None
+        """The window of a lesson, while that is on the screen instead of this one."""
         self._meter = meter or FrameMeter()
         self._pending = ChangeSet()
         self._may_close = False
@@ -131,6 +133,7 @@ class MainWindow(QMainWindow):
         for source in (self.inspector, self.stage.diagnosis):
             source.action_requested.connect(context.take_notice_action)
         context.appearance.changed.connect(self._apply_motion)
+        context.hiding_changed.connect(self.refresh)
         for panel in (self.top_bar, self.sidebar, self.timeline):
             context.adopt(panel)
         self._apply_motion()
@@ -162,7 +165,11 @@ class MainWindow(QMainWindow):
 
     def _places_under(self, key: str) -> list[Place]:
         pages = (page for page in self.stage.pages.values() if page.place == key and (not key or page.kind is LinkKind.PLACE))
-        return [Place(link, page.title, page.remark, self._places_under(page.key)) for page in pages if (link := page.subject) is not None]
+        return [
+            Place(link, page.title, page.remark, self._places_under(page.key), page.rows)
+            for page in pages
+            if (link := page.subject) is not None
+        ]
 
     def _build_bars(self) -> None:
         self.top_bar.link_clicked.connect(self.show_link)
@@ -338,6 +345,9 @@ class MainWindow(QMainWindow):
 
     def come_to_front(self) -> None:
         """Bring the window to the front. A desktop that does not allow that highlights it in its task bar."""
+        if self.stand_in is not None:
+            self.stand_in.come_to_front()
+            return
         if self.isMinimized():
             self.setWindowState(self.windowState() & ~Qt.WindowState.WindowMinimized)
         self.show()

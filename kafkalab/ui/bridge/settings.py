@@ -27,14 +27,14 @@ class WindowSettings:
 
     def text(self, key: str, default: str, allowed: Collection[str] = ()) -> str:
         """A string, one of ``allowed`` if that is given."""
-        value = self._store.value(key, default)
+        value = self._value(key, default)
         if not isinstance(value, str) or (allowed and value not in allowed):
             return default
         return value
 
     def flag(self, key: str, default: bool) -> bool:
         """A boolean."""
-        value = self._store.value(key, default)
+        value = self._value(key, default)
         if isinstance(value, bool):
             return value
         return {"true": True, "false": False}.get(str(value).lower(), default)
@@ -42,7 +42,7 @@ class WindowSettings:
     def number(self, key: str, default: float, low: float, high: float) -> float:
         """A number within bounds."""
         try:
-            value = float(str(self._store.value(key, default)))
+            value = float(str(self._value(key, default)))
         except ValueError:
             return default
         return value if low <= value <= high else default
@@ -51,7 +51,7 @@ class WindowSettings:
         """Qt's saved state; empty if it is missing or has another :data:`LAYOUT_VERSION`."""
         if self.number("layout/version", LAYOUT_VERSION, 0, 10_000) != LAYOUT_VERSION:
             return QByteArray()
-        value = self._store.value(key)
+        value = self._value(key)
         return value if isinstance(value, QByteArray) else QByteArray()
 
     def put(self, key: str, value: object) -> None:
@@ -74,3 +74,6 @@ class WindowSettings:
         """Write the file."""
         self._store.setValue("layout/version", LAYOUT_VERSION)
         self._store.sync()
+
+    def _value(self, key: str, default: object = None) -> object:
+        return self._store.value(key, default)

@@ -61,6 +61,9 @@ class Place:
     remark: Callable[[], str] = str
     children: Sequence[Place] = ()
     """The first three places have the cluster's things instead."""
+    rows: Callable[[], Sequence[Place]] | None = None
+    """Children that change, instead of fixed ones."""
+    glyph: str = ""
 
 
 class SidebarModel(QAbstractItemModel):
@@ -125,6 +128,8 @@ class SidebarModel(QAbstractItemModel):
         """Update lags, the remarks of places, and the times since nodes went down."""
         for place in self._places:
             self._set_face(self._by_link[place.link], _Face(place.link, place.title, remark=place.remark()))
+            if place.rows is not None:
+                self._sync(self._by_link[place.link], [_Face(one.link, one.title, one.glyph) for one in place.rows()])
         for group in self._cluster.groups.values():
             if (item := self._by_link.get(group.link)) is not None:
                 self._set_face(item, _group_face(group))

@@ -300,6 +300,10 @@ class ClusterModel:
         """Show a node as starting before anything is heard of it."""
         self._nodes.expect(node_id, is_broker=is_broker, is_controller=is_controller, address=address, now_ms=self.now_ms)
 
+    def forget_timeline(self) -> None:
+        """Remove the timeline's rows. The next :meth:`apply` reports that."""
+        self._timeline.clear()
+
     def nothing_started(self) -> ChangeSet:
         """The start failed before any node ran: show those that were expected as stopped."""
         change = ChangeSet()

@@ -61,6 +61,8 @@ class WindowContext(QObject):
     """A ``ChangeSet`` for each frame."""
     moment_changed = Signal()
     """The window has jumped to a moment of the past, or back to the present."""
+    hiding_changed = Signal()
+    """Diagnoses are hidden from now on, or shown again."""
     painted = Signal(float)  # milliseconds
     installed = Signal()
     """All features are installed."""
@@ -84,6 +86,8 @@ class WindowContext(QObject):
         """False if the window shows a file."""
         self.recording_words = ""
         """What that file is."""
+        self.hides_diagnoses = False
+        """True in a mystery, whose cause the user is to find."""
         self.gateway = gateway
         self.settings = settings
         """Layout and preferences, which ``--reset-window`` forgets."""
@@ -242,6 +246,9 @@ class WindowContext(QObject):
         """Make tabs (by page and key) and actions (by id) unavailable. Each function returns the reason, or an empty string."""
         self._why_no_page = pages
         self.registry.restriction = actions
+        self._show_restrictions()
+
+    def _show_restrictions(self) -> None:
         self.registry.refresh()
         for page in self.stage.all_tabs():
             if page.isVisible():
@@ -283,7 +290,19 @@ class WindowContext(QObject):
 
     def diagnose(self, link: Link) -> Diagnosis | None:
         """What is wrong with a thing: the gravest diagnoses that features have."""
-        return two_gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind])) if self.cluster.exists(link) else None
+        if self.hides_diagnoses or not self.cluster.exists(link):
+            return None
+        return two_gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind]))
+
+    def hide_diagnoses(self, hide: bool) -> None:
+        """Hide or show all that names a cause: diagnoses, findings, the cluster's health, and *Why?*."""
+        self.hides_diagnoses = self.top_bar.hides_health = hide
+        self.hiding_changed.emit()
+        self._show_restrictions()
+
+    def why_hidden(self) -> str:
+        """The sentence for a place that would name the cause; empty unless diagnoses are hidden."""
+        return tr("Diagnoses are hidden in a mystery. Its panel shows them when you ask.") if self.hides_diagnoses else ""
 
     def order(self, asked: Call) -> None:
         """Carry out a command, after its question if it has one."""

@@ -16,6 +16,7 @@ INSPECTOR: Final = translatable("Inspector")
 TIMELINE: Final = translatable("Timeline")
 SIDEBAR_WIDTH: Final = 224
 INSPECTOR_WIDTH: Final = 300
+GUIDE_WIDTH: Final = 340
 TIMELINE_HEIGHT: Final = 222
 LOW_TIMELINE_HEIGHT: Final = 174
 TALL_FROM: Final = 820
@@ -33,6 +34,8 @@ class Docks:
     def __init__(self, window: QMainWindow) -> None:
         self._window = window
         self._docks: dict[str, QDockWidget] = {}
+        self.guide: QDockWidget | None = None
+        """The panel of a lesson."""
 
     def __iter__(self) -> Iterator[QDockWidget]:
         return iter(self._docks.values())
@@ -51,12 +54,23 @@ class Docks:
         self._window.addDockWidget(_AREAS[title], dock)
         self._docks[title] = dock
 
+    def add_guide(self, panel: QWidget) -> None:
+        """Put a lesson's panel at the right edge, where it stays."""
+        self.guide = QDockWidget(self._window, features=QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
+        self.guide.setObjectName("dock.guide")
+        self.guide.setWidget(panel)
+        self.guide.setTitleBarWidget(QWidget())
+        self.reset()
+
     def reset(self, *hidden: str) -> None:
         """Restore the original places and sizes, with the timeline folded, and hide the named docks."""
         for title, dock in self._docks.items():
             dock.setFloating(False)
             self._window.addDockWidget(_AREAS[title], dock)
             dock.setVisible(title not in (INSPECTOR, TIMELINE, *hidden))
+        if self.guide is not None:
+            self._window.addDockWidget(_AREAS[INSPECTOR], self.guide, Qt.Orientation.Horizontal)
+            self._window.resizeDocks([self.guide], [GUIDE_WIDTH], Qt.Orientation.Horizontal)
         self.resize()
 
     def resize(self) -> None:

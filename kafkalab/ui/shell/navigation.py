@@ -126,7 +126,8 @@ class Navigation:
 
     def _panes(self) -> list[QWidget]:
         docks, context, stage = self._docks, self._context, self._context.stage
-        return [context.top_bar, docks[SIDEBAR], stage.head, stage.tab, stage.banner, docks[INSPECTOR], docks[TIMELINE], self._strip]
+        right = [docks[INSPECTOR], *filter(None, [docks.guide])]
+        return [context.top_bar, docks[SIDEBAR], stage.head, stage.tab, stage.banner, *right, docks[TIMELINE], self._strip]
 
     def _has_focus(self, pane: QWidget) -> bool:
         focus = QApplication.focusWidget() or self._context.window.focusWidget()

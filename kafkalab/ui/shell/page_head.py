@@ -193,6 +193,7 @@ class DiagnosisBox(QWidget):
             _clear(self._buttons)
             for action in reversed(found.actions):
                 button = LinkLabel(action.label) if action.action in _LINKS else QPushButton(caption(action.label))
+                button.setObjectName(action.action)
                 button.clicked.connect(partial(self._choose, action))
                 self._buttons.addWidget(button)
 

@@ -68,7 +68,7 @@ class Showing(QObject):
         self._subject = subject
         heading, stage = page.heading(), context.stage
         stage.head.show_heading(heading)
-        found = None if stage.shows_own_notice else (subject and context.diagnose(subject)) or heading.diagnosis
+        found = None if stage.shows_own_notice or context.hides_diagnoses else (subject and context.diagnose(subject)) or heading.diagnosis
         if found is not None:
             here = page.key, stage.tab.key
             found = replace(found, actions=tuple(one for one in found.actions if one.action != "show" or context.home_of(one.link) != here))
@@ -78,7 +78,9 @@ class Showing(QObject):
         stage.head.show_buttons([context.registry[name] for name in offered], page.primary)
         link = context.selection.link
         is_own = link is not None and context.home_of(link)[0] == page.key
-        self._sidebar.show_first_of(link if is_own and page.place else None, subject, stage.pages[page.place or page.key].subject)
+        self._sidebar.show_first_of(
+            link if is_own and (page.place or page.rows) else None, subject, stage.pages[page.place or page.key].subject
+        )
 
     def place_inspector(self) -> None:
         """Open the inspector for a part of the page, and close it otherwise."""

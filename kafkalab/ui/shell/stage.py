@@ -14,6 +14,7 @@ from PySide6.QtCore import QAbstractItemModel, QSignalBlocker, Qt, QTimer, Signa
 from PySide6.QtGui import QPaintEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QTabBar, QWidget
 
+from kafkalab.ui.itemmodels.sidebar import Place
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.page_head import Diagnosis, DiagnosisBox, Heading, PageHead
@@ -59,6 +60,8 @@ class Page:
     help_page: str = ""
     remark: Callable[[], str] = str
     """For a place: a few words at the right of its row in the sidebar, such as a count."""
+    rows: Callable[[], Sequence[Place]] | None = None
+    """For a place at the top: the rows under it in the sidebar, which lead to this page."""
 
     @property
     def subject(self) -> Link | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalab.ui.resources import resources_dir
+from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import MONO_FAMILY, SYMBOLS_FAMILY, UI_FAMILY
 from kafkalab.ui.theme.tokens import Theme
@@ -89,6 +89,13 @@ QPushButton[role="hint"]:focus, QPushButton[role="segment"]:focus {{ text-decora
 QPushButton[role="tile"] {{ background: {t.panel}; border-radius: {tokens.RADIUS_CARD}px; padding: 0; min-height: 48px; }}
 QPushButton[role="tile"]:focus {{ border: 1px solid {t.accent}; padding: 0; }}
 QPushButton[role="tile"]:checked {{ background: {t.selection}; border-color: {t.accent}; }}
+QPushButton[role="choice"] {{ background: {t.panel}; padding: 0; }}
+QPushButton[role="choice"]:checked {{ background: {t.selection}; border-color: {t.accent}; }}
+QPushButton[role="row"] {{ background: transparent; border: none; padding: 0; min-height: 18px; }}
+QPushButton[role="row"]:hover, QPushButton[role="row"]:focus {{ background: {t.selection}; }}
+QFrame[role="step"] {{ background: {t.bg}; border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; }}
+QTextBrowser[role="prose"] {{ background: transparent; border: none; padding: 0; }}
+QLabel[prose="true"] {{ font-size: {tokens.FONT_PROSE_PX}px; }}
 QLabel[figure="true"] {{ font-size: {tokens.FONT_TITLE_PX}px; font-weight: 600; }}
 QPushButton[role="danger"]:enabled {{ color: {t.error}; border-color: {t.error}; }}
 QAbstractItemView::item, QAbstractItemView::item:hover, QAbstractItemView::item:selected {{ background: transparent; min-height: 0; }}

@@ -12,6 +12,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.connecting import OPEN_TIP
+from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import HEALTH_SIGNS
 from kafkalab.ui.theme.fonts import symbol_font, ui_font
 from kafkalab.ui.theme.painter import Painter
@@ -114,10 +115,11 @@ class TopBar(QWidget):
     def __init__(self, cluster: ClusterModel, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._cluster = cluster
+        self.hides_health = False
         set_background(self, "topbar")
         self.setFixedHeight(HEIGHT)
         self.pill = HealthPill()
-        self.pill.clicked.connect(lambda *_: self.link_clicked.emit(self._cluster.health.link))
+        self.pill.clicked.connect(lambda *_: self.link_clicked.emit(Link.cluster() if self.hides_health else cluster.health.link))
         self.bootstrap = BootstrapBox()
         self._connect = LinkLabel(tr("Connect a client"))
         self._connect.setToolTip(tr("Addresses for clients on this machine, in containers and elsewhere"))
@@ -183,4 +185,7 @@ class TopBar(QWidget):
         """Show the present state."""
         cluster = self._cluster
         sign = HEALTH_SIGNS[cluster.health.level]
-        self.pill.say(sign.glyph, sign.tone.value, cluster.health.text)
+        if self.hides_health:
+            self.pill.say("?", "muted", tr("Diagnoses are hidden"))
+        else:
+            self.pill.say(sign.glyph, sign.tone.value, cluster.health.text)

@@ -25,6 +25,7 @@ RING_GAP: Final = 3.0
 
 FONT_UI_PX: Final = 12
 FONT_SECONDARY_PX: Final = 11
+FONT_PROSE_PX: Final = 13
 FONT_NAME_PX: Final = 14
 FONT_TITLE_PX: Final = 16
 FONT_PAGE_PX: Final = 19

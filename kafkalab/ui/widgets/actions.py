@@ -135,6 +135,7 @@ class ActionButton(QPushButton):
         super().__init__(parent)
         self._action = action
         self._text = text
+        self.setObjectName(action.objectName())
         action.changed.connect(self._follow)
         self.clicked.connect(lambda *_: (run or action.trigger)())
         self._follow()

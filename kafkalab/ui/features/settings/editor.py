@@ -131,6 +131,12 @@ class SettingsEditor(StageView):
         super().resizeEvent(event)
         self._arrange(is_stacked=self.height() >= STACKED_FROM or self._second.isHidden())
 
+    def choose_setting(self, name: str) -> None:
+        """Select the row of a setting, now or when the settings have come."""
+        self._name = name
+        self.table.setCurrentIndex(QModelIndex())
+        self._loaded(self._settings)
+
     def _reload(self) -> None:
         self._query.cancel()
         self._refresh_when_seen()

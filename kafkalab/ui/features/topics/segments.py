@@ -48,6 +48,7 @@ class SegmentsPanel(QWidget):
         self.table.setMinimumHeight(TABLE_HEIGHT_MIN)
         self.table.hide()
         self.table_button = segment_button(tr("Segments"), tr("Lists the leader's segments, and when each is deleted"))
+        self.table_button.setObjectName("segments")
         self.table_button.toggled.connect(self.table.setVisible)
         self.table_button.toggled.connect(lambda _: self.show_partition(self._partition))
         buttons = [

@@ -27,9 +27,9 @@ def install(context: WindowContext) -> None:
 
     def why_not() -> str:
         link = context.selection.link
-        return "" if link is not None and link.kind in _KINDS else tr("Select a partition, a group or the quorum.")
+        return context.why_hidden() if link is not None and link.kind in _KINDS else tr("Select a partition, a group or the quorum.")
 
-    context.notice_handlers["why"] = lambda question: panel().ask(question)
+    context.notice_handlers["why"] = lambda question: context.tell(why) if (why := context.why_hidden()) else panel().ask(question)
     context.registry.add(
         Action(
             "why.ask",

@@ -93,10 +93,18 @@ class TimelineRows:
         )
         self._insert(row)
         if len(self.rows) > ROWS_MAX:
-            del self.rows[:ROWS_REMOVED_AT_ONCE]
-            self.removed_total += ROWS_REMOVED_AT_ONCE
-            self._removed += ROWS_REMOVED_AT_ONCE
+            self._remove_oldest(ROWS_REMOVED_AT_ONCE)
         return row
+
+    def clear(self) -> None:
+        """Remove all rows."""
+        self._remove_oldest(len(self.rows))
+        self._joinable.clear()
+
+    def _remove_oldest(self, count: int) -> None:
+        del self.rows[:count]
+        self.removed_total += count
+        self._removed += count
 
     def _insert(self, row: TimelineRow) -> None:
         place = len(self.rows)

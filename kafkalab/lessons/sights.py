@@ -1,0 +1,66 @@
+"""The words by which a lesson names a page of the window and a control. Each has its arguments; those in brackets may be left out."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+
+PAGES: Final[Mapping[str, str]] = {
+    **dict.fromkeys(("map", "failover", "quorum", "metadata-log", "cluster-settings", "topics"), ""),
+    "node": "ID",
+    "log": "TOPIC [PARTITION]",
+    **dict.fromkeys(("records", "replicas", "topic-settings", "topic-ledger"), "TOPIC"),
+    **dict.fromkeys(("clients", "groups", "transactions", "errors", "connections", "rules", "held", "findings"), ""),
+    "programs": "[NAME]",
+    **dict.fromkeys(("client", "client-requests", "client-connections", "client-errors"), "CLIENT_ID"),
+    **dict.fromkeys(("position", "members", "rebalances", "group-ledger"), "GROUP"),
+    "requests": "[FILTER…]",
+}
+CONTROLS: Final[Mapping[str, str]] = {
+    **dict.fromkeys(("kill", "stop", "pause", "restart", "isolate", "cut", "delay", "power-loss"), "ID"),
+    "heal": "[ID]",
+    **dict.fromkeys(("restart-all", "add-broker", "create-topic", "write", "generate", "add-partitions", "delete-records"), ""),
+    **dict.fromkeys(("elect-leaders", "roll", "clean", "add-producer", "add-consumer", "reset-offsets", "add-rule", "break"), ""),
+    **dict.fromkeys(("start-program", "stop-program", "crash-program", "program-settings", "duplicate-program"), "NAME"),
+    **dict.fromkeys(("address", "connect", "palette", "timeline", "field", "segments", "why"), ""),
+    "setting": "NAME",
+    "tab": "PAGE",
+}
+_NUMBER: Final = r"[0-9]{1,9}|\{[^{}]+\}"
+"""A name in braces stands for a number that only the run knows."""
+_FORMS: Final = {"ID": _NUMBER, "PARTITION": f"{_NUMBER}|all"}
+
+
+def check_page(text: str) -> None:
+    """Check a page with its arguments.
+
+    :raises ValueError: with the nearest valid word, or the right form.
+    """
+    _check(text, PAGES, translatable("There is no page '{name}'. The nearest is {nearest}."))
+
+
+def check_control(text: str) -> None:
+    """Check a control with its arguments.
+
+    :raises ValueError: with the nearest valid word, or the right form.
+    """
+    word, *arguments = _check(text, CONTROLS, translatable("There is no control '{name}'. The nearest is {nearest}."))
+    if word == "tab" and arguments[0] not in PAGES:
+        check_page(arguments[0])
+
+
+def _check(text: str, known: Mapping[str, str], unknown: str) -> list[str]:
+    word, *arguments = text.split() or [""]
+    if word not in known:
+        raise ValueError(unknown.format(name=word, nearest=difflib.get_close_matches(word, known, 1, 0)[0]))
+    wanted = known[word].split()
+    has_too_many = len(arguments) > len(wanted) and "…" not in known[word]
+    has_too_few = len(arguments) < sum(not one.startswith("[") for one in wanted)
+    are_valid = all(re.fullmatch(_FORMS.get(name.strip("[]"), ".+"), given) for name, given in zip(wanted, arguments, strict=False))
+    if has_too_many or has_too_few or not are_valid:
+        raise ValueError(translatable("Write '{text}' as: {usage}").format(text=text, usage=f"{word} {known[word]}".strip()))
+    return [word, *arguments]

@@ -1,0 +1,74 @@
+"""Cards that are buttons, in sections whose columns follow the width."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
+
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import STRETCH, Margins, Part, hbox, set_background, vbox
+
+TILE_WIDTH_MIN: Final = 236
+GAP: Final = 10
+
+
+class WrappingButton(QPushButton):
+    """A button whose labels wrap. Return presses it, as Space does."""
+
+    def __init__(self, name: str, *parts: Part, margins: Margins) -> None:
+        super().__init__()
+        self.setProperty("role", "tile")
+        self.setAccessibleName(name)
+        self.setAutoDefault(True)
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
+        self._column = vbox(*parts, on=self, margins=margins, spacing=4)
+
+    def sizeHint(self) -> QSize:
+        return self._column.sizeHint()
+
+
+class Tile(WrappingButton):
+    """A title, a few sentences, and a remark at the foot. ``mark`` stands beside the title; a screen reader gets only the remark."""
+
+    def __init__(self, title: str, text: str, remark: str, mark: str = "", *, tone: str = "muted") -> None:
+        head = hbox((label(title, "strong", wrap=True), 1), label(mark, "ok"))
+        super().__init__(title, head, label(text, tone, wrap=True), STRETCH, label(remark, "small", wrap=True), margins=(12, 10, 12, 10))
+        self.setAccessibleDescription(f"{remark}. {text}")
+
+
+class TileSections(QWidget):
+    """Sections of tiles, each under its heading, below whatever stands ``above``."""
+
+    def __init__(self, sections: Sequence[tuple[str, Sequence[Tile]]], *above: Part) -> None:
+        super().__init__()
+        set_background(self, "stage")
+        self._columns = 0
+        self._grids = [(QGridLayout(), tiles) for _, tiles in sections]
+        column = vbox(*above, on=self, margins=DOCK_PADDING, spacing=GAP)
+        for (heading, _), (grid, _) in zip(sections, self._grids, strict=True):
+            if heading:
+                column.addWidget(label(heading, "heading", wrap=True))
+            grid.setSpacing(GAP)
+            grid.setContentsMargins(0, 0, 0, GAP)
+            column.addLayout(grid)
+        column.addStretch(1)
+        self._arrange(3)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._arrange(max(1, (self.width() - 2 * DOCK_PADDING + GAP) // (TILE_WIDTH_MIN + GAP)))
+
+    def _arrange(self, columns: int) -> None:
+        before, self._columns = self._columns, columns
+        for grid, tiles in self._grids if columns != before else ():
+            for place, tile in enumerate(tiles):
+                grid.removeWidget(tile)
+                grid.addWidget(tile, *divmod(place, columns))
+            for number in range(max(before, columns)):
+                grid.setColumnStretch(number, int(number < columns))
