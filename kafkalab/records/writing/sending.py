@@ -10,6 +10,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.record.compression import Codec
 from kafkalab.records.writing.producer import NewRecord, Producer
 
+CLIENT_ID: Final = "kafkalab-window-writer"
 ROUND_RECORDS_MAX: Final = 4000
 ROUND_BYTES_MAX: Final = 800_000
 RETRY_S: Final = 30.0

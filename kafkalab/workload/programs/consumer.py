@@ -1,18 +1,17 @@
-"""A member of a group that reads one topic, and may spend time on each record."""
+"""A member of a group that reads one topic, and may spend time on each record or copy it."""
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Final
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message
 
+from kafkalab.workload.programs.copier import Copier
 from kafkalab.workload.programs.report import PartitionReport, ProgramReport
 from kafkalab.workload.programs.running import POLL_S, RunningProgram, Statistics
 from kafkalab.workload.programs.spec import ProgramSpec
-
-RECORDS_PER_POLL_MAX: Final = 500
 
 
 class RunningConsumer(RunningProgram):
@@ -20,30 +19,44 @@ class RunningConsumer(RunningProgram):
 
     def __init__(self, spec: ProgramSpec, bootstrap_servers: str, send: Callable[[ProgramReport], None]) -> None:
         super().__init__(spec, bootstrap_servers, send)
+        self._commits_itself = spec.text("enable.auto.commit") == "false"
+        self._copier: Copier | None = None
         self._number = 0
-        self._first_offsets: dict[int, int] = {}  # by partition; they stand in for committed offsets until the first commit
+        self._since_commit = 0  # records, if it commits itself
+        self._committed: dict[int, int] = {}
+        """By partition, where the statistics lack it: before the first commit, and after one in a transaction."""
 
     def run(self) -> None:
-        work_s = self._spec.number("work_ms") / 1000
-        commits_itself = self._spec.text("enable.auto.commit") == "false"
+        spec = self._spec
+        work_s = spec.number("work_ms") / 1000
+        commit_records = spec.number("commit_records") if self._commits_itself else 0
         # Statistics arrive only during a poll, so a slow consumer takes few records at a time.
-        count = max(1, int(POLL_S / work_s)) if work_s else RECORDS_PER_POLL_MAX
+        poll_records = min(spec.number("max.poll.records"), max(1, int(POLL_S / work_s)) if work_s else sys.maxsize)
+        if spec.text("copy_to"):
+            self._copier = Copier(spec, self._connecting)
         consumer = Consumer(self._settings)
-        consumer.subscribe([self._spec.topic])
-        while not self.stopping.is_set():
-            handled = sum(map(self._handle, consumer.consume(count, POLL_S)))
+        consumer.subscribe([spec.topic], on_revoke=lambda *_: self._commit(consumer), on_lost=lambda *_: self._abandon())
+        while not self.stopping.is_set() and self._number < self._records_max:
+            until_commit = commit_records - self._since_commit if commit_records else sys.maxsize
+            handled = sum(map(self._handle, consumer.consume(min(poll_records, until_commit, self._records_max - self._number), POLL_S)))
             self.stopping.wait(handled * work_s)
-            if handled and commits_itself:
+            if self._copier is not None:
+                self._copier.flush()
+            if self._since_commit >= commit_records:
                 self._commit(consumer)
+        self._commit(consumer)
         consumer.close()
         self._send_final_counts()
 
     def _handle(self, message: Message) -> bool:
         error = message.error()
         if error is None:
-            self._first_offsets.setdefault(message.partition() or 0, message.offset() or 0)
+            self._committed.setdefault(message.partition() or 0, message.offset() or 0)
             self._count(self._number, message)
             self._number += 1
+            self._since_commit += self._commits_itself
+            if self._copier is not None:
+                self._copier.copy(message)
         elif error.fatal() or error.code() == KafkaError._FATAL:
             raise KafkaException(error)
         else:
@@ -51,10 +64,22 @@ class RunningConsumer(RunningProgram):
         return error is None
 
     def _commit(self, consumer: Consumer) -> None:
+        if not self._since_commit:
+            return
+        self._since_commit = 0
+        if self._copier is not None and self._copier.is_transactional:
+            self._committed |= self._copier.commit(consumer)
+            return
         try:
             consumer.commit(asynchronous=False)
         except KafkaException as e:
             self._take_error(e.args[0])
+
+    def _abandon(self) -> None:
+        """The partitions are another member's already, which reads the uncommitted records again."""
+        self._since_commit = 0
+        if self._copier is not None:
+            self._copier.abort()
 
     def _complete(self, report: ProgramReport, statistics: Statistics, topic: Statistics) -> ProgramReport:
         assigned = [one for one in topic.get("partitions", {}).values() if one["desired"]]
@@ -72,7 +97,7 @@ class RunningConsumer(RunningProgram):
         partition, position = one["partition"], one["app_offset"]
         if position < 0:
             return PartitionReport(partition, one["leader"], self._done[partition], lag=one["consumer_lag"])
-        committed = max(one["committed_offset"], self._first_offsets.get(partition, int(position)))
+        committed = max(one["committed_offset"], self._committed.get(partition, int(position)))
         return PartitionReport(
             partition,
             one["leader"],

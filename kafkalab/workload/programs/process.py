@@ -35,8 +35,8 @@ def main() -> None:
     os._exit(0)
 
 
-def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str, security: ClientSecurity) -> None:
-    make = RunningProducer if spec.kind == "producer" else RunningConsumer
+def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str, security: ClientSecurity, first_number: int) -> None:
+    make = partial(RunningProducer, first_number=first_number) if spec.kind == "producer" else RunningConsumer
     program = make(spec, bootstrap_servers, partial(link.send, "report"))
     try:
         program.secure(security)

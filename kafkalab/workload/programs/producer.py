@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from string import ascii_uppercase
@@ -13,6 +14,7 @@ from confluent_kafka import KafkaError, KafkaException, Message, Producer
 from kafkalab.workload.pacing import Pace
 from kafkalab.workload.programs.report import PartitionReport, ProgramReport
 from kafkalab.workload.programs.running import POLL_S, RunningProgram, Statistics
+from kafkalab.workload.programs.spec import ProgramSpec
 
 FLUSH_TIMEOUT_S: Final = 10.0
 TICK_MIN_S: Final = 0.002
@@ -23,35 +25,79 @@ BUFFERED_RECORDS_MAX: Final = 1_000_000
 class RunningProducer(RunningProgram):
     """A stop sends what is buffered; records that are not delivered in time count as failed."""
 
-    _number = 0
-    _is_blocked = False
+    def __init__(self, spec: ProgramSpec, bootstrap_servers: str, send: Callable[[ProgramReport], None], first_number: int) -> None:
+        super().__init__(spec, bootstrap_servers, send)
+        self._first_number = first_number
+        self._handed_over = 0
+        self._in_transaction = 0  # records
+        self._is_blocked = False
+        self._waits_since_s: float | None = None  # of the next record, for room in the buffer
+        self._all_batches = self._all_batched_records = 0
 
     def run(self) -> None:
         producer = Producer({**self._settings, "queue.buffering.max.messages": BUFFERED_RECORDS_MAX})
+        if self._spec.number("transaction_records"):
+            producer.init_transactions()
+            producer.begin_transaction()
         pace = Pace(self._spec.number("rate"), time.monotonic())
-        while not self.stopping.is_set():
-            self._produce(producer, pace.take(time.monotonic()))
+        while not self.stopping.is_set() and self._done.total() + self._failed < self._records_max:
+            self._produce(producer, min(pace.take(time.monotonic()), self._records_max - self._handed_over))
             producer.poll(pace.next_in_s(TICK_MIN_S, POLL_S))
         if producer.flush(FLUSH_TIMEOUT_S):
             producer.purge()
             producer.flush(1.0)
+        elif self._in_transaction:
+            self._end_transaction(producer)
+        # Only the next statistics have the last batches.
+        before = self._last
+        while self._last is before:
+            producer.poll(POLL_S)
         self._send_final_counts()
 
     def _produce(self, producer: Producer, count: int) -> None:
-        keys, size, partition = (self._spec.number(name) for name in ("keys", "value_bytes", "partition"))
+        names = "keys", "value_bytes", "partition", "transaction_records"
+        keys, size, partition, transaction_records = map(self._spec.number, names)
         for _ in range(count):
-            value = f'{{"number":{self._number},"padding":"'.ljust(size - 2, ".") + '"}'
-            key = _key(self._number % keys) if keys else None
+            number = self._first_number + self._handed_over
+            value = f'{{"number":{number},"padding":"'.ljust(size - 2, ".") + '"}'
             try:
-                producer.produce(self._spec.topic, value, key, partition, on_delivery=partial(self._delivered, self._number))
+                producer.produce(self._spec.topic, value, _key(number, keys), partition, on_delivery=partial(self._delivered, number))
+                self._is_blocked = False
             except BufferError:
                 self._is_blocked = True
-                return
+                if self._may_wait():
+                    return
+                self._failed += 1
+                self._take_error(KafkaError(KafkaError._QUEUE_FULL, "No room in the buffer within max.block.ms"))
             except KafkaException as e:
+                self._is_blocked = False
                 self._failed += 1
                 self._take_error(e.args[0])
-            self._is_blocked = False
-            self._number += 1
+            self._waits_since_s = None
+            self._handed_over += 1
+            if transaction_records:
+                self._in_transaction += 1
+                if self._in_transaction == transaction_records:
+                    self._end_transaction(producer)
+
+    def _may_wait(self) -> bool:
+        now_s = time.monotonic()
+        if self._waits_since_s is None:
+            self._waits_since_s = now_s
+        return now_s - self._waits_since_s < self._spec.number("max.block.ms") / 1000
+
+    def _end_transaction(self, producer: Producer) -> None:
+        end = self._spec.text("transaction_end")
+        if end == "never":
+            return
+        # An abort would drop what is still buffered, and leave nothing to see in the log.
+        producer.flush()
+        if end == "commit":
+            producer.commit_transaction()
+        else:
+            producer.abort_transaction()
+        producer.begin_transaction()
+        self._in_transaction = 0
 
     def _delivered(self, number: int, error: KafkaError | None, message: Message) -> None:
         if error is None:
@@ -60,15 +106,25 @@ class RunningProducer(RunningProgram):
             self._failed += 1
             self._take_error(error)
 
+    def _counts(self) -> ProgramReport:
+        return replace(
+            super()._counts(), handed_over=self._handed_over, all_batches=self._all_batches, all_batched_records=self._all_batched_records
+        )
+
     def _complete(self, report: ProgramReport, statistics: Statistics, topic: Statistics) -> ProgramReport:
+        batches, batched_records = (topic["batchcnt"]["cnt"], topic["batchcnt"]["sum"]) if topic else (0, 0)
+        self._all_batches += batches
+        self._all_batched_records += batched_records
         return replace(
             report,
+            all_batches=self._all_batches,
+            all_batched_records=self._all_batched_records,
             is_blocked=self._is_blocked,
             buffered=statistics["msg_cnt"],
             buffered_bytes=statistics["msg_size"],
             buffer_max_bytes=statistics["msg_size_max"],
-            batches=topic["batchcnt"]["cnt"] if topic else 0,
-            batched_records=topic["batchcnt"]["sum"] if topic else 0,
+            batches=batches,
+            batched_records=batched_records,
             batched_bytes=topic["batchsize"]["sum"] if topic else 0,
             # Partition -1 holds records until the topic's partitions are known.
             partitions=tuple(self._partition(one) for one in topic.get("partitions", {}).values() if one["partition"] >= 0),
@@ -79,7 +135,9 @@ class RunningProducer(RunningProgram):
         return PartitionReport(one["partition"], one["leader"], self._done[one["partition"]])
 
 
-def _key(index: int) -> str:
+def _key(number: int, keys: int) -> str | None:
     """A to Z, then A1 to Z1, and so on: short enough to be written on a record in the window."""
-    round_number, letter = divmod(index, len(ascii_uppercase))
+    if keys <= 0:
+        return f"#{number}" if keys else None
+    round_number, letter = divmod(number % keys, len(ascii_uppercase))
     return f"{ascii_uppercase[letter]}{round_number or ''}"

@@ -51,7 +51,7 @@ class ProgramStatus:
 
 
 class ClientProgram:
-    """Only :meth:`close` waits. Commands come from one thread; the state follows from the thread that reads the process's messages."""
+    """Only :meth:`close` waits. Commands come from one thread at a time; the state follows the process's messages."""
 
     def __init__(self, spec: ProgramSpec) -> None:
         self.spec = spec
@@ -62,6 +62,8 @@ class ClientProgram:
         self._history: deque[ProgramReport] = deque(maxlen=HISTORY_MAX)
         self._child: ChildProcess | None = None
         self._is_killed = False
+        self._first_number = 0
+        """A producer's numbers go on after a restart, so that only a duplicate looks like an earlier record."""
         self._lock = threading.Lock()
 
     @property
@@ -83,6 +85,7 @@ class ClientProgram:
         """Start a new process, unless one is alive."""
         if self.is_alive:
             return
+        self._first_number += self.report.handed_over
         self.report, self.failure, self._is_killed = ProgramReport(), "", False
         self._history.clear()
         try:
@@ -93,7 +96,7 @@ class ClientProgram:
             return
         self.state = ProgramState.STARTING
         self._child.listen(self._take, self._ended)
-        self._child.call("start", self.spec, bootstrap_servers, security)
+        self._child.call("start", self.spec, bootstrap_servers, security, self._first_number)
 
     def stop(self) -> None:
         """Have it end in order: a producer sends what it has buffered, and a consumer commits and leaves its group."""

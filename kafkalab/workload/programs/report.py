@@ -46,6 +46,9 @@ class ProgramReport:
     batches: int = 0  # sent since the last report
     batched_records: int = 0  # in these batches
     batched_bytes: int = 0
+    all_batches: int = 0  # sent since the start
+    all_batched_records: int = 0
+    handed_over: int = 0  # records that a producer has given to its client, or has given up
     partitions: tuple[PartitionReport, ...] = ()
     recent: tuple[RecentRecord, ...] = ()
 

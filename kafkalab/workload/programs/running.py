@@ -6,6 +6,7 @@ The fields of the statistics are described in librdkafka's STATISTICS.md.
 from __future__ import annotations
 
 import json
+import sys
 import threading
 import time
 from abc import ABC, abstractmethod
@@ -34,12 +35,9 @@ class RunningProgram(ABC):
         self.stopping: Final = threading.Event()
         self._spec = spec
         self._send = send
-        self._settings: Final[dict[str, Any]] = {
-            **spec.client_settings(),
-            "bootstrap.servers": bootstrap_servers,
+        self._connecting: Final[dict[str, Any]] = {
+            "bootstrap.servers": ",".join(bootstrap_servers.split(",")[: spec.number("bootstrap_addresses") or None]),
             "allow.auto.create.topics": False,
-            "statistics.interval.ms": REPORT_INTERVAL_MS,
-            "stats_cb": self._take_statistics,
             "error_cb": self._take_error,
             # Lost connections are routine here, and reach the window through error_cb.
             "log_level": 0,
@@ -48,6 +46,8 @@ class RunningProgram(ABC):
             "topic.metadata.refresh.interval.ms": 5_000,
             "metadata.max.age.ms": 900_000,
         }
+        """The settings of all clients of the program."""
+        self._records_max = spec.number("count") or sys.maxsize
         self._done: Counter[int] = Counter()  # by partition
         self._failed = 0
         self._recent: list[RecentRecord] = []
@@ -58,11 +58,16 @@ class RunningProgram(ABC):
 
     def secure(self, security: ClientSecurity) -> None:
         """Add the settings for TLS and SASL, before :meth:`run`."""
-        self._settings.update(security.librdkafka())
+        self._connecting.update(security.librdkafka())
+
+    @property
+    def _settings(self) -> dict[str, Any]:
+        reporting = {"statistics.interval.ms": REPORT_INTERVAL_MS, "stats_cb": self._take_statistics}
+        return {**self._spec.client_settings(), **self._connecting, **reporting}
 
     @abstractmethod
     def run(self) -> None:
-        """Work until ``stopping`` is set, and close the client in order.
+        """Work until ``stopping`` is set or its count of records is reached, and close the client in order.
 
         :raises KafkaException: when the client refuses its settings or has failed for good.
         """

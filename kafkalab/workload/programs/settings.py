@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Final, Literal
 
 from kafkalab.engine.common.texts import translatable
 
 Kind = Literal["producer", "consumer"]
+TextOf = Callable[[str], str]
+"""Returns the value of a setting."""
 
 INT_MAX: Final = 2**31 - 1
 _FLAG: Final = ("true", "false")
@@ -24,9 +26,32 @@ class ProgramSetting:
     choices: tuple[str, ...] = ()
     bounds: tuple[int, int] | None = None
     label: str = ""
-    protocol: str = ""  # the only ``group.protocol`` with which it applies
+    when: Callable[[TextOf], bool] = lambda text: True  # whether it applies, by the other settings
+    is_optional: bool = False  # a text that may be empty
 
 
+def _with(name: str, value: str) -> Callable[[TextOf], bool]:
+    return lambda text: text(name) == value
+
+
+def _unless(name: str, value: str) -> Callable[[TextOf], bool]:
+    return lambda text: text(name) != value
+
+
+_COUNT: Final = ProgramSetting(
+    "count",
+    "0",
+    translatable("The program stops in order after this many records. With 0, it goes on."),
+    bounds=(0, INT_MAX),
+    label=translatable("Records per start"),
+)
+_BOOTSTRAP: Final = ProgramSetting(
+    "bootstrap_addresses",
+    "0",
+    translatable("How many addresses bootstrap.servers has, beginning with that of the first broker. With 0, it has all."),
+    bounds=(0, 1_000),
+    label=translatable("Bootstrap addresses"),
+)
 _RECORDS: Final = (
     ProgramSetting(
         "rate",
@@ -45,10 +70,11 @@ _RECORDS: Final = (
     ProgramSetting(
         "keys",
         "6",
-        translatable("The keys are used in turn. With 0, records have no key."),
-        bounds=(0, 1_000_000),
+        translatable("The keys are used in turn. With 0, records have no key; with -1, each has its number as its key."),
+        bounds=(-1, 1_000_000),
         label=translatable("Different keys"),
     ),
+    _COUNT,
 )
 _PARTITIONING: Final = (
     ProgramSetting(
@@ -85,6 +111,13 @@ _BATCHING: Final = (
         translatable("The buffer for records that are not acknowledged yet, in KiB. Java calls it buffer.memory."),
         bounds=(1, 1_048_576),
     ),
+    ProgramSetting(
+        "max.block.ms",
+        "60000",
+        translatable("A record fails if it finds no room in the buffer within this time. The program imitates this setting of Java."),
+        bounds=(0, INT_MAX),
+        label="max.block.ms",
+    ),
 )
 _DELIVERY: Final = (
     ProgramSetting(
@@ -104,8 +137,47 @@ _DELIVERY: Final = (
         "delivery.timeout.ms", "120000", translatable("A record fails if it is not acknowledged within this time."), bounds=(1, INT_MAX)
     ),
 )
+_CONNECTING: Final = (
+    _BOOTSTRAP,
+    ProgramSetting(
+        "socket.timeout.ms",
+        "60000",
+        translatable("A request without a response is given up after this time. Java calls it request.timeout.ms."),
+        bounds=(10, 300_000),
+    ),
+)
+_TRANSACTIONS: Final = (
+    ProgramSetting(
+        "transaction_records",
+        "0",
+        translatable("With 0, there are no transactions. The program's name is its transactional.id."),
+        bounds=(0, 1_000_000),
+        label=translatable("Records per transaction"),
+    ),
+    ProgramSetting(
+        "transaction_end",
+        "commit",
+        translatable("With never, the first transaction stays open, also when the program stops."),
+        ("commit", "abort", "never"),
+        label=translatable("End of a transaction"),
+        when=_unless("transaction_records", "0"),
+    ),
+    ProgramSetting(
+        "transaction.timeout.ms",
+        "60000",
+        translatable("The coordinator aborts a transaction that is open for longer."),
+        bounds=(1_000, INT_MAX),
+        when=_unless("transaction_records", "0"),
+    ),
+)
 _GROUP: Final = (
     ProgramSetting("group.id", "readers", translatable("Consumers with the same group id share the partitions.")),
+    ProgramSetting(
+        "group.instance.id",
+        "",
+        translatable("Makes the member static: it keeps its partitions over a restart within the session timeout. May be empty."),
+        is_optional=True,
+    ),
     ProgramSetting(
         "group.protocol",
         "classic",
@@ -117,28 +189,28 @@ _GROUP: Final = (
         "range",
         translatable("With cooperative-sticky, members keep their other partitions during a rebalance."),
         ("range", "roundrobin", "cooperative-sticky"),
-        protocol="classic",
+        when=_with("group.protocol", "classic"),
     ),
     ProgramSetting(
         "group.remote.assignor",
         "uniform",
         translatable("The assignor that the coordinator uses."),
         ("uniform", "range"),
-        protocol="consumer",
+        when=_with("group.protocol", "consumer"),
     ),
     ProgramSetting(
         "session.timeout.ms",
         "10000",
         translatable("A crashed member keeps its partitions for this long."),
         bounds=(1, 300_000),
-        protocol="classic",
+        when=_with("group.protocol", "classic"),
     ),
     ProgramSetting(
         "heartbeat.interval.ms",
         "1000",
         translatable("A member learns of a rebalance with its next heartbeat."),
         bounds=(1, 300_000),
-        protocol="classic",
+        when=_with("group.protocol", "classic"),
     ),
 )
 _HANDLING: Final = (
@@ -155,8 +227,23 @@ _HANDLING: Final = (
         translatable("read_committed skips aborted transactions and waits for open ones."),
         ("read_committed", "read_uncommitted"),
     ),
+    _COUNT,
+    ProgramSetting(
+        "max.poll.records",
+        "500",
+        translatable("A poll returns at most this many of the fetched records. The program imitates this setting of Java."),
+        bounds=(1, 1_000_000),
+        label="max.poll.records",
+    ),
+    ProgramSetting(
+        "max.poll.interval.ms",
+        "300000",
+        translatable("A member that does not poll for this long leaves its group."),
+        bounds=(1, 86_400_000),
+    ),
 )
 _FETCHING: Final = (
+    _BOOTSTRAP,
     ProgramSetting(
         "fetch.min.bytes", "1", translatable("The broker holds back its response until it has this many bytes."), bounds=(1, 100_000_000)
     ),
@@ -186,17 +273,39 @@ _FETCHING: Final = (
     ),
 )
 _OFFSETS: Final = (
-    ProgramSetting(
-        "enable.auto.commit", "true", translatable("With false, the program commits each time it has handled the records of a poll."), _FLAG
-    ),
+    ProgramSetting("enable.auto.commit", "true", translatable("With false, the program commits records when it has handled them."), _FLAG),
     ProgramSetting(
         "auto.commit.interval.ms",
         "5000",
         translatable("After a crash, the records since the last commit are read again."),
         bounds=(1, 86_400_000),
+        when=_with("enable.auto.commit", "true"),
+    ),
+    ProgramSetting(
+        "commit_records",
+        "0",
+        translatable("The program commits after this many records, and when it gives up partitions. With 0, after each poll."),
+        bounds=(0, INT_MAX),
+        label=translatable("Records per commit"),
+        when=_with("enable.auto.commit", "false"),
     ),
     ProgramSetting(
         "auto.offset.reset", "earliest", translatable("Where reading begins if the group has no valid offset."), ("earliest", "latest")
+    ),
+    ProgramSetting(
+        "copy_to",
+        "",
+        translatable("Each record is written to this topic before its offset is committed: at least once. May be empty."),
+        label=translatable("Copy to topic"),
+        is_optional=True,
+    ),
+    ProgramSetting(
+        "transactional",
+        "false",
+        translatable("Copies and offsets are committed in one transaction: exactly once. The program's name is its transactional.id."),
+        _FLAG,
+        label=translatable("Copy in transactions"),
+        when=_unless("copy_to", ""),
     ),
 )
 
@@ -206,6 +315,8 @@ SECTIONS: Final[Mapping[Kind, Mapping[str, tuple[ProgramSetting, ...]]]] = {
         translatable("Batches and buffer"): _BATCHING,
         translatable("Choice of partition"): _PARTITIONING,
         translatable("Delivery"): _DELIVERY,
+        translatable("Connections"): _CONNECTING,
+        translatable("Transactions"): _TRANSACTIONS,
     },
     "consumer": {
         translatable("Group"): _GROUP,

@@ -28,6 +28,12 @@ class ProgramSpec:
     topic: str
     values: Mapping[str, str] = field(default_factory=dict)  # as typed; other settings have their defaults
 
+    @property
+    def topics(self) -> dict[str, str]:
+        """The topics that it needs, by the names of their fields."""
+        copy_to = self.text("copy_to") if self.kind == "consumer" else ""
+        return {"topic": self.topic, "copy_to": copy_to} if copy_to else {"topic": self.topic}
+
     def text(self, name: str) -> str:
         """The value of a setting."""
         return self.values.get(name, SETTINGS[self.kind][name].default).strip()
@@ -37,12 +43,12 @@ class ProgramSpec:
         return int(re.sub(r"[\s,_]", "", self.text(name)))
 
     def applies(self, setting: ProgramSetting) -> bool:
-        """Whether a setting is used with the chosen group protocol."""
-        return not setting.protocol or setting.protocol == self.text("group.protocol")
+        """Whether a setting is used with the values of the others."""
+        return setting.when(self.text)
 
     def client_settings(self) -> dict[str, str]:
         """The settings for librdkafka, without the address. The spec must have no problems."""
-        used = [one for one in SETTINGS[self.kind].values() if not one.label and self.applies(one)]
+        used = [one for one in SETTINGS[self.kind].values() if not one.label and self.applies(one) and self.text(one.name)]
         settings = {one.name: str(self.number(one.name)) if one.bounds else self.text(one.name) for one in used}
         # librdkafka would itself refuse a large record, which is for the broker to do, and a fetch.max.bytes below this limit.
         if self.kind == "producer":
@@ -51,6 +57,11 @@ class ProgramSpec:
             limit = min(_MESSAGE_MAX_BYTES, self.number("fetch.max.bytes"))
         if limit != _MESSAGE_MAX_BYTES:
             settings["message.max.bytes"] = str(limit)
+        if self.kind == "producer" and self.number("transaction_records"):
+            settings["transactional.id"] = self.name
+            # librdkafka refuses time-outs that are longer than the transaction's.
+            for name in ("delivery.timeout.ms", "socket.timeout.ms"):
+                settings[name] = str(min(self.number(name), self.number("transaction.timeout.ms")))
         return {"client.id": self.name, **settings}
 
     def problems(self) -> dict[str, str]:
@@ -58,8 +69,9 @@ class ProgramSpec:
         return dict(self._invalid_values()) or dict(self._producer_conflicts() if self.kind == "producer" else self._consumer_conflicts())
 
     def _invalid_values(self) -> Iterator[tuple[str, str]]:
-        if not _NAME.fullmatch(self.topic):
-            yield "topic", translatable("Enter up to 249 Latin letters, digits, dots, hyphens and underscores.")
+        for name, topic in self.topics.items():
+            if not _NAME.fullmatch(topic):
+                yield name, translatable("Enter up to 249 Latin letters, digits, dots, hyphens and underscores.")
         texts = {"name": self.name}
         for setting in filter(self.applies, SETTINGS[self.kind].values()):
             name, text = setting.name, self.text(setting.name)
@@ -68,7 +80,8 @@ class ProgramSpec:
                 if not _NUMBER.fullmatch(text) or not low <= self.number(name) <= high:
                     yield name, translatable("Enter a whole number from {low} to {high}.").format(low=f"{low:,}", high=f"{high:,}")
             elif not setting.choices:
-                texts[name] = text
+                if text or not setting.is_optional:
+                    texts[name] = text
             elif text not in setting.choices:
                 yield name, translatable("Choose one of {choices}.").format(choices=", ".join(setting.choices))
         for name, text in texts.items():
@@ -84,13 +97,23 @@ class ProgramSpec:
                 yield "retries", needs.format(condition="retries ≥ 1")
             if self.number("max.in.flight") > IDEMPOTENT_IN_FLIGHT_MAX:
                 yield "max.in.flight", needs.format(condition=f"max.in.flight ≤ {IDEMPOTENT_IN_FLIGHT_MAX}")
+        elif self.number("transaction_records"):
+            yield "enable.idempotence", translatable("Transactions need {condition}.").format(condition="enable.idempotence=true")
         yield from self._below("linger.ms", "delivery.timeout.ms")
+        if self.number("transaction_records"):
+            yield from self._below("linger.ms", "transaction.timeout.ms")
         if self.number("value_bytes") > 1024 * self.number("queue.buffering.max.kbytes"):
             yield "queue.buffering.max.kbytes", translatable("Not even one value fits. Enlarge the buffer, or make the values smaller.")
 
     def _consumer_conflicts(self) -> Iterator[tuple[str, str]]:
         if self.text("group.protocol") == "classic":
             yield from self._below("heartbeat.interval.ms", "session.timeout.ms")
+            if self.number("max.poll.interval.ms") < self.number("session.timeout.ms"):
+                yield from self._below("session.timeout.ms", "max.poll.interval.ms")
+        if self.text("copy_to") == self.topic:
+            yield "copy_to", translatable("The program would copy its own copies. Choose another topic.")
+        if self.text("copy_to") and self.text("enable.auto.commit") == "true":
+            yield "enable.auto.commit", translatable("Choose false: an offset must not be committed before its copy is written.")
 
     def _below(self, name: str, limit: str) -> Iterator[tuple[str, str]]:
         if self.number(name) >= self.number(limit):

@@ -89,9 +89,11 @@ class ProgramDialog(FormDialog):
             return {name: tr_message(problem) for name, problem in problems.items()}
         if self._programs.named(spec.name) not in (None, self._program):
             return {"name": tr("Another program has this name.")}
-        topic = self._context.cluster.topics.get(spec.topic)
-        if topic is None and self._context.cluster.attachment is not None:
-            return {"topic": tr("The cluster has no topic of this name.")}
+        cluster = self._context.cluster
+        for field, name in spec.topics.items():
+            if name not in cluster.topics and cluster.attachment is not None:
+                return {field: tr("The cluster has no topic of this name.")}
+        topic = cluster.topics.get(spec.topic)
         partitions = PARTITIONS if topic is None else len(topic.partitions)
         if spec.kind == "producer" and spec.number("partition") >= partitions:
             return {"partition": tr("The topic's last partition is {partition}.").format(partition=partitions - 1)}
@@ -115,10 +117,12 @@ class ProgramDialog(FormDialog):
 
     def _consequence(self, spec: ProgramSpec) -> str:
         cluster = self._context.cluster
-        if spec.topic not in cluster.topics:
+        if any(name not in cluster.topics for name in spec.topics.values()):
             return tr("The topic will be created with {count} partitions.").format(count=PARTITIONS)
         if spec.kind == "consumer" and self._program is None and spec.text("group.id") in cluster.groups:
             return tr("This group exists: the program will take partitions from its members and move its offsets.")
+        if "copy_to" in spec.topics and cluster.attachment is not None:
+            return tr("The program writes its copies to the cluster at {address}.").format(address=cluster.attachment.address)
         if spec.kind == "producer" and cluster.attachment is not None:
             return tr("The program writes generated records to the cluster at {address}.").format(address=cluster.attachment.address)
         return ""

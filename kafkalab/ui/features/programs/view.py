@@ -31,9 +31,10 @@ def _activity(program: ProgramStatus) -> str:
     if spec.kind == "producer":
         return tr("writes {topics}").format(topics=spec.topic)
     assigned = join_names([str(one.partition) for one in sorted(program.report.partitions)]) if program.is_alive else ""
-    return tr("reads {topics} for {group}").format(
-        topics=f"{spec.topic} [{assigned}]" if assigned else spec.topic, group=spec.text("group.id")
-    )
+    topics = f"{spec.topic} [{assigned}]" if assigned else spec.topic
+    if spec.text("copy_to"):
+        return tr("copies {topics} to {topic}").format(topics=topics, topic=spec.text("copy_to"))
+    return tr("reads {topics} for {group}").format(topics=topics, group=spec.text("group.id"))
 
 
 class ProgramsView(StageView):

@@ -13,11 +13,11 @@ from kafkalab.records.files.importing import RecordFile
 from kafkalab.records.files.limits import Limits
 from kafkalab.records.files.options import NO_HEADER, FileRefusal, ImportOptions, Matter, RowLayout, Survey, names_in
 from kafkalab.records.times import format_time
-from kafkalab.records.writing.sending import Records
+from kafkalab.records.writing.sending import CLIENT_ID, Records
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.preview import PreviewTable, Rows, preview_rows
 from kafkalab.ui.features.writing.records_dialog import row_of
-from kafkalab.ui.features.writing.sending_dialog import CLIENT_ID, BulkDialog
+from kafkalab.ui.features.writing.sending_dialog import BulkDialog
 from kafkalab.ui.language import tr, tr_message, translatable, trn
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.formats import formats_of

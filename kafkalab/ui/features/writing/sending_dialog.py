@@ -11,7 +11,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, Cancelled, ClientError, Throttled
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.record.compression import Codec
-from kafkalab.records.writing.sending import RETRY_S, Records, Sending
+from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Records, Sending
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.writing.records_dialog import RecordsDialog, row_of
 from kafkalab.ui.language import tr, translatable, trn
@@ -21,8 +21,6 @@ from kafkalab.ui.shell.records_focus import show_written
 from kafkalab.ui.theme.formats import format_count
 from kafkalab.ui.widgets.basic import Chooser
 from kafkalab.ui.widgets.form import reason_of
-
-CLIENT_ID: Final = "kafkalab-window-writer"
 
 _TOO_FEW: Final = translatable("Fewer replicas are in sync than min.insync.replicas. Start the missing brokers, or lower that setting.")
 _ADVICE: Final = {

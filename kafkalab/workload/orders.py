@@ -1,0 +1,228 @@
+"""Orders that write records and command the user's programs. The window's dialogs and buttons do the same."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from difflib import get_close_matches
+from itertools import islice
+from typing import Annotated, Any, Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError
+from kafkalab.engine.cluster.command import Call, Command, Settings, command, commands_of
+from kafkalab.engine.cluster.commands import setting_text
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.record.compression import Codec
+from kafkalab.records.formats import FormatError
+from kafkalab.records.writing.drafts import Draft, Typed
+from kafkalab.records.writing.producer import Producer
+from kafkalab.records.writing.sending import CLIENT_ID, RETRY_S, Sending
+from kafkalab.workload.programs.program import ClientProgram, ProgramState
+from kafkalab.workload.programs.roster import PROGRAMS_MAX, TOO_MANY, ProgramRoster
+from kafkalab.workload.programs.settings import SETTINGS, Kind
+from kafkalab.workload.programs.spec import ProgramSpec
+
+Compression = Annotated[str, ("none", "gzip", "snappy", "lz4", "zstd")]
+
+PROGRAM_TIMEOUT_S: Final = 60.0
+"""For a program to stop and to start, on a busy machine too."""
+LOOK_INTERVAL_S: Final = 0.02
+
+
+class ClientOrders:
+    """Each order returns when it is done, and raises :class:`HostError` if it fails."""
+
+    def __init__(self, roster: ProgramRoster) -> None:
+        self._roster = roster
+
+    @command(
+        translatable("Write to {topic}"),
+        title=translatable("Write records"),
+        tip=translatable("Key, value and headers may have the generators of Generate records."),
+    )
+    def write(
+        self,
+        topic: str,
+        value: str = "",
+        headers: Settings | None = None,
+        *,
+        key: str | None = None,
+        count: int = 1,
+        partition: int | None = None,
+        seconds_ago: float = 0,
+        rate: float = 0,
+        compression: Compression = "none",
+        client: str = CLIENT_ID,
+        tombstone: bool = False,
+        singly: bool = False,
+    ) -> None:
+        """Write records with acks=all and idempotence. With ``singly`` each is a batch of its own."""
+        draft = _draft(None if tombstone else value, key, headers)
+        timestamp_ms = int((time.time() - seconds_ago) * 1000) if seconds_ago else None
+        records = replace(draft, partition=partition, timestamp_ms=timestamp_ms).records()
+        access, codec = self._roster.access(), Codec[compression.upper()]
+        try:
+            with KafkaClient(
+                access.bootstrap_servers, client, timeout_s=RETRY_S, cancel=self._roster.closed, security=access.security
+            ) as connected:
+                if not singly:
+                    Sending(topic, records, count, codec=codec, per_second=rate).run(connected)
+                    return
+                producer = Producer(topic, codec)
+                for record in islice(records, count):
+                    producer.add([record], producer.metadata(connected))
+                    producer.flush(connected)
+                    connected.pause(1 / rate if rate else 0)
+        except (ClientError, FormatError) as e:
+            raise HostError(translatable("Could not write to {topic}: {reason}").format(topic=topic, reason=e)) from e
+
+    @command(
+        translatable("Add the producer {name}"),
+        title=translatable("Add producer"),
+        tip=translatable("A program of this name is replaced."),
+    )
+    def start_producer(self, name: str, topic: str, settings: Settings | None = None, *, stopped: bool = False) -> None:
+        """Add a producer and start it, unless it is to stay ``stopped``."""
+        self._put(ProgramSpec(name, "producer", topic), settings, stopped=stopped)
+
+    @command(
+        translatable("Add the consumer {name}"),
+        title=translatable("Add consumer"),
+        tip=translatable("A program of this name is replaced."),
+    )
+    def start_consumer(self, name: str, topic: str, settings: Settings | None = None, *, stopped: bool = False) -> None:
+        """Add a consumer and start it, unless it is to stay ``stopped``. It has not joined its group yet."""
+        self._put(ProgramSpec(name, "consumer", topic), settings, stopped=stopped)
+
+    @command(
+        translatable("Change the settings of {name}"),
+        title=translatable("Program settings"),
+        tip=translatable("The program stops in order, and starts with the new values."),
+    )
+    def change_program(self, name: str, settings: Settings | None = None, *, topic: str | None = None, stopped: bool = False) -> None:
+        """Change settings, and start the program with them, unless it is to stay ``stopped``. None restores a default."""
+        program = self._program(name)
+        spec = _with_settings(replace(program.spec, topic=topic or program.spec.topic), settings)
+        if stopped:
+            program.spec = spec
+            self.stop_program(name)
+        else:
+            self._roster.change(program, spec)
+            self._await_start(program)
+
+    @command(translatable("Start {name}"), title=translatable("Start program"), tip=translatable("A running program goes on."))
+    def start_program(self, name: str) -> None:
+        """Start a program with its present settings."""
+        program = self._program(name)
+        if self._roster.state_of(program) not in (ProgramState.STARTING, ProgramState.RUNNING):
+            self._roster.start(program)
+        self._await_start(program)
+
+    @command(
+        translatable("Stop {name}"),
+        title=translatable("Stop program"),
+        tip=translatable("A producer sends what it has buffered; a consumer commits and leaves its group"),
+    )
+    def stop_program(self, name: str) -> None:
+        """Have a program end in order."""
+        self._end(self._program(name), self._roster.stop)
+
+    @command(
+        translatable("Crash {name}"),
+        title=translatable("Crash program"),
+        tip=translatable("Kills the process: buffered records are lost, and the group is not told"),
+    )
+    def crash_program(self, name: str) -> None:
+        """Kill a program's process."""
+        self._end(self._program(name), self._roster.crash)
+
+    @command(translatable("Remove {name}"), title=translatable("Remove program"), tip=translatable("A running program stops in order."))
+    def remove_program(self, name: str) -> None:
+        """Stop a program and take it off the list."""
+        self.stop_program(name)
+        self._roster.remove(name)
+
+    def _program(self, name: str) -> ClientProgram:
+        if (program := self._roster.named(name)) is None:
+            raise HostError(translatable("There is no program {name}.").format(name=name))
+        self._roster.on_order(program)
+        return program
+
+    def _put(self, blank: ProgramSpec, settings: Settings | None, *, stopped: bool) -> None:
+        spec = _with_settings(blank, settings)
+        if self._roster.named(spec.name) is not None:
+            self.remove_program(spec.name)
+        if len(self._roster.all) >= PROGRAMS_MAX:
+            raise HostError(TOO_MANY)
+        self._roster.on_order(self._roster.add(spec))
+        if not stopped:
+            self.start_program(spec.name)
+
+    def _end(self, program: ClientProgram, end: Callable[[ClientProgram], None]) -> None:
+        end(program)
+        self._await(program, lambda: not program.is_alive)
+
+    def _await_start(self, program: ClientProgram) -> None:
+        self._await(program, lambda: self._roster.state_of(program) is not ProgramState.STARTING)
+        if program.state is ProgramState.FAILED:
+            raise HostError(translatable("The program {name} has failed: {reason}").format(name=program.spec.name, reason=program.failure))
+
+    def _await(self, program: ClientProgram, is_done: Callable[[], bool]) -> None:
+        ends_at = time.monotonic() + PROGRAM_TIMEOUT_S
+        self._roster.advance()
+        while not is_done():
+            if self._roster.closed.wait(LOOK_INTERVAL_S) or time.monotonic() > ends_at:
+                raise HostError(translatable("The program {name} does not respond.").format(name=program.spec.name))
+            self._roster.advance()
+
+
+CLIENT_ORDERS: Final[Mapping[str, Command]] = commands_of(ClientOrders)
+"""By the names of their methods."""
+
+
+def check_client_order(order: Call) -> None:
+    """Find the mistakes that show without a cluster.
+
+    :raises ValueError: with the first one.
+    """
+    values: Mapping[str, Any] = order.values
+    try:
+        match order.name:
+            case "write":
+                if values["count"] < 1 or values["rate"] < 0:
+                    raise ValueError(translatable("Give a count of at least 1, and a rate that is not negative."))
+                next(_draft(values["value"], values["key"], values["headers"]).records())
+            case "start_producer" | "start_consumer":
+                kind: Kind = "producer" if order.name == "start_producer" else "consumer"
+                _with_settings(ProgramSpec(values["name"], kind, values["topic"]), values["settings"])
+            case "change_program":
+                _check_names(values["settings"] or {}, {**SETTINGS["producer"], **SETTINGS["consumer"]})
+    except HostError as e:
+        raise ValueError(*e.args) from None
+
+
+def _draft(value: str | None, key: str | None, headers: Settings | None) -> Draft:
+    def typed(text: object) -> Typed | None:
+        return None if text is None else Typed(str(text))
+
+    return Draft(typed(key), typed(value), tuple((name, typed(text)) for name, text in (headers or {}).items()), is_template=True)
+
+
+def _check_names(settings: Settings, known: Mapping[str, object]) -> None:
+    for name in settings:
+        if name not in known:
+            (nearest,) = get_close_matches(name, known, 1, 0)
+            raise HostError(translatable("A program has no setting {name}. Did you mean {nearest}?").format(name=name, nearest=nearest))
+
+
+def _with_settings(spec: ProgramSpec, settings: Settings | None) -> ProgramSpec:
+    known = SETTINGS[spec.kind]
+    _check_names(settings or {}, known)
+    given = {name: known[name].default if value is None else setting_text(value) for name, value in (settings or {}).items()}
+    spec = replace(spec, values={**spec.values, **given})
+    for name, problem in spec.problems().items():
+        raise HostError(translatable("{setting}: {problem}").format(setting=name, problem=problem))
+    return spec

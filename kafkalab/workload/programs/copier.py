@@ -1,0 +1,65 @@
+"""The producer with which a consumer copies its records to another topic."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer
+
+from kafkalab.workload.programs.spec import ProgramSpec
+
+TRANSACTION_TIMEOUT_MS: Final = 900_000
+"""The most that brokers allow by default: an open transaction stays to be looked at."""
+
+
+class Copier:
+    """A copy that fails raises ``KafkaException``, so that the program ends before it commits the record's offset."""
+
+    def __init__(self, spec: ProgramSpec, connecting: Mapping[str, Any]) -> None:
+        self.is_transactional = spec.text("transactional") == "true"
+        self._topic = spec.text("copy_to")
+        self._is_open = False
+        self._failure: KafkaError | None = None
+        settings = {**connecting, "client.id": spec.name, "enable.idempotence": True, "partitioner": "murmur2_random"}
+        if self.is_transactional:
+            settings |= {"transactional.id": spec.name, "transaction.timeout.ms": TRANSACTION_TIMEOUT_MS}
+        self._producer = Producer(settings)
+        if self.is_transactional:
+            # This aborts what a crashed predecessor has left open, before the consumer asks for the group's offsets.
+            self._producer.init_transactions()
+
+    def copy(self, message: Message) -> None:
+        """Buffer a record with the same key, value and headers."""
+        if self.is_transactional and not self._is_open:
+            self._producer.begin_transaction()
+            self._is_open = True
+        while True:
+            try:
+                self._producer.produce(self._topic, message.value(), message.key(), headers=message.headers(), on_delivery=self._delivered)
+                return
+            except BufferError:
+                self.flush()
+
+    def flush(self) -> None:
+        """Wait until all copies are acknowledged."""
+        self._producer.flush()
+        if self._failure is not None:
+            raise KafkaException(self._failure)
+
+    def commit(self, consumer: Consumer) -> dict[int, int]:
+        """Commit the open transaction together with the consumer's positions, and return these by partition."""
+        positions = [one for one in consumer.position(consumer.assignment()) if one.offset >= 0]
+        self._producer.send_offsets_to_transaction(positions, consumer.consumer_group_metadata())
+        self._producer.commit_transaction()
+        self._is_open = False
+        return {one.partition: one.offset for one in positions}
+
+    def abort(self) -> None:
+        """Abort the open transaction, if there is one."""
+        if self._is_open:
+            self._producer.abort_transaction()
+            self._is_open = False
+
+    def _delivered(self, error: KafkaError | None, message: Message) -> None:
+        self._failure = self._failure or error
