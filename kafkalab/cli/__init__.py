@@ -21,6 +21,7 @@ from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, rea
 from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
+from kafkalab.cli.lesson import lesson
 from kafkalab.cli.open_file import open_file
 from kafkalab.cli.record_files import add_record_files
 from kafkalab.cli.recording import RecordContents, RecordFile, check_record_file, with_recording
@@ -263,6 +264,7 @@ def scenario(
     raise typer.Exit(run(scenario_id, live=live, seed=seed, keep=keep, record=record, say=typer.echo))
 
 
+commands.command()(lesson)
 add_record_files(commands)
 add_tools(commands)
 

@@ -29,6 +29,8 @@ PAGE_OF = {
     "testing.md": ("exec",),
     "audit.md": ("audit",),
     "scenarios.md": ("scenario",),
+    "lessons.md": ("lesson", "app"),
+    "writing-lessons.md": ("lesson", "app"),
     "troubleshooting.md": ("serve", "app"),
     "writing.md": ("import", "export"),
 }

@@ -10,12 +10,12 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QButtonGroup, QFileDialog, QPushButton, QWidget
 
+from kafkalab.engine.client import tool_lines
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.resets import OffsetChange, Target, plan_reset
 from kafkalab.records.times import parse_time
 from kafkalab.ui.features.groups.offset_files import read_offsets
 from kafkalab.ui.language import tr, translatable
-from kafkalab.ui.shell.changes import tool_lines
 from kafkalab.ui.shell.changes.amounts import parse_integer
 from kafkalab.ui.shell.changes.parts import padded_row, text_field
 from kafkalab.ui.widgets.basic import Chooser, segment_button

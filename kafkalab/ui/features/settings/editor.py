@@ -9,6 +9,7 @@ from PySide6.QtCore import QModelIndex, QStringListModel, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QPushButton, QSplitter, QWidget
 
+from kafkalab.engine.client import tool_lines
 from kafkalab.engine.client.configs import Setting
 from kafkalab.engine.common.config.definition import ConfigSource
 from kafkalab.ui.bridge.command_gateway import CommandResult
@@ -19,7 +20,6 @@ from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.model.attachment import why_read_only
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.shell.changes import tool_lines
 from kafkalab.ui.shell.changes.parts import PlainTable, StatusLine, ToolLine, padded_row, stage_column, text_field
 from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from kafkalab.engine.client.resets import Target
+from kafkalab.engine.client.tool_lines import alter_setting, command_line, reset_offsets
 from kafkalab.engine.common.config.topic_definitions import TOPIC_DEFINITIONS
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.features.groups.offset_files import read_offsets, write_offsets
@@ -15,7 +16,6 @@ from kafkalab.ui.features.settings.values import read_value, show_value
 from kafkalab.ui.model.entities import Partition, Topic
 from kafkalab.ui.model.forecast import loss_words
 from kafkalab.ui.model.rates import TimeSeries
-from kafkalab.ui.shell.changes.tool_lines import alter_setting, command_line, reset_offsets
 
 OFFSETS = {TopicPartition("orders", 0): 5}
 

@@ -1,11 +1,11 @@
-"""The command lines of Apache Kafka's tools that do what the window does."""
+"""The command lines of Apache Kafka's tools that do what the window and the lessons do."""
 
 from __future__ import annotations
 
 import re
 import shlex
 import sys
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 
 from kafkalab.engine.client.resets import Target
@@ -30,9 +30,33 @@ def alter_setting(topic: str | None, name: str, value: str | None) -> list[str]:
     return ["kafka-configs", "--alter", *owner, *change]
 
 
+def create_topic(topic: str, partitions: int, replication_factor: int, config: Mapping[str, object]) -> list[str]:
+    """Create a topic; -1 takes the broker's default."""
+    numbers = {"--partitions": partitions, "--replication-factor": replication_factor}
+    options = [(name, str(number)) for name, number in numbers.items() if number != -1]
+    options += [("--config", f"{name}={value}") for name, value in config.items()]
+    return ["kafka-topics", "--create", "--topic", topic, *(word for option in options for word in option)]
+
+
+def delete_topic(topic: str) -> list[str]:
+    """Delete a topic."""
+    return ["kafka-topics", "--delete", "--topic", _as_pattern(topic)]
+
+
 def add_partitions(topic: str, total: int) -> list[str]:
-    """Add partitions. The tool takes the name as a regular expression."""
-    return ["kafka-topics", "--alter", "--topic", topic.replace(".", "[.]"), "--partitions", str(total)]
+    """Add partitions."""
+    return ["kafka-topics", "--alter", "--topic", _as_pattern(topic), "--partitions", str(total)]
+
+
+def _as_pattern(topic: str) -> str:
+    """Except to create a topic, kafka-topics takes its name as a regular expression."""
+    return topic.replace(".", "[.]")
+
+
+def elect_leaders(topic: str | None, partition: int | None, *, unclean: bool) -> list[str]:
+    """Elect the leader of one partition, or else of all."""
+    scope = ["--all-topic-partitions"] if topic is None or partition is None else ["--topic", topic, "--partition", str(partition)]
+    return ["kafka-leader-election", "--election-type", "unclean" if unclean else "preferred", *scope]
 
 
 def delete_group(group: str) -> list[str]:

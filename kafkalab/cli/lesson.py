@@ -1,0 +1,97 @@
+"""``kafkalab lesson``: lists the lessons, leads through one in the terminal, or checks them on real clusters.
+
+The exit status is 1 when a lesson was not finished or has failed its check, and 2 for an unknown name or a mistake in a file.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final, NoReturn
+
+import typer
+
+from kafkalab.cli.cluster_options import EXIT_USAGE
+from kafkalab.engine.common.texts import one_line
+
+if TYPE_CHECKING:
+    from kafkalab.lessons.catalogue import LessonEntry
+
+ALL: Final = "all"
+EXIT_FAILED: Final = 1
+EXIT_INTERRUPTED: Final = 130
+
+
+def lesson(
+    names: Annotated[
+        list[str] | None, typer.Argument(metavar="[NAME|FILE|FOLDER]", help="The lesson to do here; without, or for a folder, a list.")
+    ] = None,
+    check: Annotated[bool, typer.Option("--check", help="Play the named lessons, or all, and prove each of their checks.")] = False,
+    jobs: Annotated[int, typer.Option(min=1, max=64, help="With --check: how many lessons run at once.")] = 1,
+    runs: Annotated[int, typer.Option(min=1, max=1000, help="With --check: how often each is played.")] = 1,
+    verbose: Annotated[bool, typer.Option("--verbose", help="With --check: print what a learner would read.")] = False,
+    language: Annotated[str, typer.Option(help="Of the lessons' texts: en or ko, or that of a teacher's translation.")] = "en",
+) -> None:
+    """Learn Kafka on a real cluster. The window has the same lessons under Learn."""
+    from kafkalab.lessons.errors import LessonError
+
+    if not (len(language) == 2 and language.isascii() and language.isalpha() and language.islower()):
+        _refuse(f"--language takes a code such as en or ko, not {language!r}.")
+    if not check and (jobs > 1 or runs > 1 or verbose):
+        _refuse("--jobs, --runs and --verbose need --check.")
+    if not check and len(names or ()) > 1:
+        _refuse("Name one lesson, or several with --check.")
+    entries = [entry for name in names or [ALL] for entry in _find(name, language)]
+    try:
+        if check:
+            from kafkalab.cli.lesson_check import check_lessons
+
+            is_done = check_lessons(entries, jobs=jobs, runs=runs, is_verbose=verbose, say=typer.echo)
+        elif not names or _is_collection(names[0], entries[0]):
+            _list(entries)
+            return
+        else:
+            from kafkalab.cli.lesson_terminal import learn
+
+            is_done = learn(entries[0], sys.stdin or (), typer.echo)
+    except LessonError as e:
+        _refuse(str(e))
+    except KeyboardInterrupt:
+        raise typer.Exit(EXIT_INTERRUPTED) from None
+    raise typer.Exit(0 if is_done else EXIT_FAILED)
+
+
+def _refuse(reason: str) -> NoReturn:
+    typer.echo(f"kafkalab lesson: {one_line(reason)}", err=True)
+    raise typer.Exit(EXIT_USAGE)
+
+
+def _find(name: str, language: str) -> list[LessonEntry]:
+    from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
+
+    if named := [entry for entry in course(language) if name in (ALL, entry.id, entry.part)]:
+        return named
+    if os.path.isdir(name):
+        return lessons_in(Path(name), language) or _refuse(f"The folder {name} has no lesson: no file ends in .md.")
+    try:
+        return [find_lesson(name, language)]
+    except ValueError as e:
+        _refuse(f"There is no such lesson or file. {e}")
+
+
+def _is_collection(name: str, first: LessonEntry) -> bool:
+    return name != first.id if first.part else os.path.isdir(name)
+
+
+def _list(entries: list[LessonEntry]) -> None:
+    from kafkalab.lessons.catalogue import PARTS
+    from kafkalab.lessons.progress import LessonProgress
+
+    progress, part, width = LessonProgress(), "", max(len(entry.id) for entry in entries)
+    for entry in entries:
+        if entry.part != part:
+            part = entry.part
+            typer.echo(PARTS[part])
+        mark = "done" if progress.is_done(entry.key) else ""
+        typer.echo(one_line(f"  {entry.id:{width}}  {mark:4}  " + (entry.problem or f"{entry.minutes:2} min  {entry.title}")))

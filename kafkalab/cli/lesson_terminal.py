@@ -1,0 +1,165 @@
+"""A lesson without the window: it prints each step, and waits until the cluster's state says that the step is done."""
+
+from __future__ import annotations
+
+import queue
+import shutil
+import textwrap
+import threading
+import time
+from collections.abc import Callable, Iterable
+from contextlib import closing, suppress
+from typing import Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import one_line
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonPlay
+from kafkalab.lessons.progress import LessonProgress
+from kafkalab.lessons.stage import own_stage
+from kafkalab.lessons.text import Text, plain
+from kafkalab.lessons.view import LessonView, Phase, StepView
+
+WIDTH_MAX: Final = 100
+HELP: Final = "Type hint, do (it is done for you), tools, python, quit, or an order such as kill 1."
+QUIT: Final = "quit"
+
+Say = Callable[[str], None]
+
+
+class LessonPrinter:
+    """Prints what is new in each view."""
+
+    def __init__(self, say: Say) -> None:
+        self._say = say
+        self._last: LessonView | None = None
+
+    def text(self, text: Text | str, label: str = "") -> None:
+        """Print paragraphs, wrapped to the terminal."""
+        width = min(WIDTH_MAX, shutil.get_terminal_size().columns - 1)
+        for paragraph in (label + (text if isinstance(text, str) else plain(text))).splitlines():
+            for line in textwrap.wrap(paragraph, max(width, 20), break_long_words=False, break_on_hyphens=False):
+                self._say(one_line(line))
+
+    def code(self, code: str) -> None:
+        """Print lines that are to be copied."""
+        for line in code.splitlines():
+            self._say(f"    {one_line(line.expandtabs(4))}")
+
+    def show(self, view: LessonView) -> None:
+        last, self._last = self._last or LessonView(title="", steps=view.steps), view
+        step = view.step
+        before = last.step if last.index == view.index and last.title else StepView(id="", title="")
+        if view.intro != last.intro:
+            self.text(view.intro)
+        if last.phase is Phase.PREPARING and view.phase is not Phase.PREPARING:
+            self._begin(view)
+        if step.wait and step.wait_ends_ms is not None and step.wait_ends_ms != before.wait_ends_ms:
+            self.text(step.wait, f"Waiting about {max(1, round(step.wait_ends_ms / 1000 - time.time()))} s: ")
+        if before.chosen is None and step.chosen is not None and step.can_do and not step.button:
+            self._offer(step)
+        if view.surprise and view.surprise != last.surprise:
+            self.text(view.surprise, "Unexpected: ")
+        if view.problem and view.problem != last.problem:
+            self.text(view.problem, "An order has failed: ")
+        if step.failure and not before.failure:
+            self.text(step.failure, "Not yet: ")
+        if step.is_done and not before.is_done:
+            self._end(step)
+
+    def _begin(self, view: LessonView) -> None:
+        step = view.step
+        self._say("")
+        self.text(step.title, f"Step {view.index + 1} of {len(view.steps)}: ")
+        self.text(step.text)
+        self.text(step.question)
+        for number, choice in enumerate(step.choices, 1):
+            self.text(choice, f"  {number}) ")
+        if step.choices:
+            self.text(f"Type the number of your answer. {step.button}")
+        elif step.can_do:
+            self._offer(step)
+        if step.can_test:
+            self.text(step.button, "Press Enter when you are ready: ")
+        elif step.can_go_on:
+            self._say("Press Enter to go on.")
+
+    def _offer(self, step: StepView) -> None:
+        # The tools of a task or a mystery are its solution.
+        if not step.is_task:
+            self.code(step.tools)
+
+    def _end(self, step: StepView) -> None:
+        if step.right is None:
+            self._say("Done.")
+        elif step.chosen == step.right:
+            self._say("Right.")
+        else:
+            self.text(step.choices[step.right], "The right answer is: ")
+        self.text(step.explanation)
+        if step.can_go_on:
+            self._say("Press Enter to go on.")
+
+
+def learn(entry: LessonEntry, lines: Iterable[str], say: Say) -> bool:
+    """Lead through a lesson until it is finished, or until the typed lines end. Returns whether it was finished.
+
+    :raises LessonError: for a mistake in its file.
+    """
+    lesson, printer = entry.read(), LessonPrinter(say)
+    typed: queue.SimpleQueue[str] = queue.SimpleQueue()
+    threading.Thread(target=_read_lines, args=(lines, typed), name="kafkalab-lesson-input", daemon=True).start()
+    printer.text(lesson.title)
+    try:
+        with own_stage(lesson.options) as stage, closing(LessonPlay(lesson, stage, printer.show, threading.Event())) as play:
+            say(f"The lesson's cluster is at {stage.cluster.bootstrap_servers}")
+            printer.text(f"Use Kafka's tools or your own code in another terminal. {HELP}")
+            say("")
+            play.set_up()
+            shown_hints: set[tuple[int, int]] = set()
+            while play.view.phase is not Phase.FINISHED:
+                play.poll()
+                if play.view.step.is_done and not play.view.step.can_go_on:
+                    continue
+                with suppress(queue.Empty):
+                    if (line := typed.get(timeout=LOOK_INTERVAL_S)) == QUIT:
+                        return False
+                    _obey(line, play, printer, shown_hints)
+    except HostError as e:
+        printer.text(str(e), "The lesson cannot go on: ")
+        return False
+    LessonProgress().mark_done(entry.key)
+    say("\nYou have finished this lesson.")
+    return True
+
+
+def _read_lines(lines: Iterable[str], typed: queue.SimpleQueue[str]) -> None:
+    with suppress(OSError, ValueError):
+        for line in lines:
+            typed.put(line.strip())
+    typed.put(QUIT)
+
+
+def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[tuple[int, int]]) -> None:
+    view, step = play.view, play.view.step
+    if view.phase is Phase.ASKING and line in map(str, range(1, len(step.choices) + 1)):
+        play.answer(int(line) - 1)
+    elif not line and step.can_test:
+        play.test()
+    elif not line and step.can_go_on:
+        play.next()
+    elif line == "do" and step.can_do:
+        play.do_it()
+    elif line == "hint":
+        number = next((number for number in range(len(step.hints)) if (view.index, number) not in shown_hints), len(step.hints) - 1)
+        shown_hints.add((view.index, number))
+        printer.text(step.hints[number] if step.hints else "This step has no hint.")
+    elif line in ("tools", "python"):
+        printer.code((step.tools if line == "tools" else step.python) or "This step has none.")
+    elif line in ("", "do", "help") or line.isdigit():
+        printer.text(f"Type a number from 1 to {len(step.choices)}." if view.phase is Phase.ASKING else HELP)
+    else:
+        try:
+            play.give(line)
+        except ValueError as e:
+            printer.text(f"{e} {HELP}")

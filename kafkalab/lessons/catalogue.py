@@ -1,0 +1,133 @@
+"""The lessons that there are: KafkaLab's course, and those in a teacher's folder. Listing them loads nothing of the engine."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.common.resources import resources_dir
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.errors import LessonError, unknown_word
+from kafkalab.lessons.outline import is_in_its_folder, read_outline, translation_of
+from kafkalab.lessons.syllabus import COURSE, MINUTES_DEFAULT
+from kafkalab.lessons.text import read_spans
+
+if TYPE_CHECKING:
+    from kafkalab.lessons.lesson import Lesson
+
+MYSTERIES: Final = "mysteries"
+PARTS: Final[Mapping[str, str]] = {
+    "records": translatable("Records"),
+    "producers": translatable("Producers"),
+    "consumers": translatable("Consumers"),
+    "storage": translatable("Storage"),
+    "failure": translatable("Failure", "part of the course"),
+    "controllers": translatable("Controllers"),
+    MYSTERIES: translatable("Mysteries"),
+}
+"""The titles of the course's parts, in order."""
+_TRANSLATION: Final = re.compile(r".+\.[a-z]{2}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LessonEntry:
+    """A lesson as a list shows it."""
+
+    path: Path
+    language: str
+    title: str
+    first_paragraph: str = ""
+    """In Markdown."""
+    minutes: int = MINUTES_DEFAULT
+    is_mystery: bool = False
+    part: str = ""
+    """A key of :data:`PARTS`; empty for a teacher's lesson."""
+    problem: str = ""
+    """Why the file cannot even be listed. :meth:`read` finds all other mistakes."""
+
+    @property
+    def id(self) -> str:
+        return self.path.stem
+
+    @property
+    def key(self) -> str:
+        """Its name in the learner's progress."""
+        return self.id if self.part else str(self.path.resolve())
+
+    @property
+    def intro(self) -> str:
+        """The first paragraph, as plain text."""
+        try:
+            return "".join(span.text for span in read_spans(self.first_paragraph))
+        except ValueError:
+            return ""
+
+    def read(self) -> Lesson:
+        """The whole lesson.
+
+        :raises LessonError: for a mistake in its file or its translation.
+        """
+        from kafkalab.lessons.reader import read_lesson
+
+        return read_lesson(self.path, self.language)
+
+
+def course(language: str = "en") -> list[LessonEntry]:
+    """KafkaLab's lessons in the order of the course, then its mysteries."""
+    resources = resources_dir()
+    found = {} if resources is None else {entry.id: entry for entry in lessons_in(resources / "lessons", language)}
+    lessons = [replace(found[one], part=part) for part, ids in COURSE.items() for one in ids if one in found]
+    return [*lessons, *(replace(entry, part=MYSTERIES) for entry in found.values() if entry.is_mystery)]
+
+
+def lessons_in(folder: Path, language: str = "en") -> list[LessonEntry]:
+    """The lessons of a folder by their names; none if it cannot be read. A README is no lesson."""
+    try:
+        paths = sorted(path for path in folder.iterdir() if path.suffix.lower() == ".md" and not path.name.startswith("."))
+    except OSError:
+        return []
+    originals = (path for path in paths if original_of(path, language)[0] == path)
+    return [entry_of(path, language) for path in originals if path.stem.lower() != "readme" and is_in_its_folder(path)]
+
+
+def find_lesson(name: str, language: str = "en") -> LessonEntry:
+    """One of KafkaLab's lessons by its id, or a file by its path.
+
+    :raises ValueError: with the nearest id.
+    """
+    own = {entry.id: entry for entry in course(language)}
+    if name in own:
+        return own[name]
+    if os.path.isfile(name) or name.lower().endswith(".md") or not own:
+        return entry_of(*original_of(Path(name), language))
+    raise unknown_word(name, own)
+
+
+def original_of(path: Path, language: str) -> tuple[Path, str]:
+    """The file with the orders, and the language. For a translation these are another file, and the language in its name."""
+    if _TRANSLATION.fullmatch(path.stem) and is_in_its_folder(original := path.with_stem(path.stem[:-3])):
+        return original, path.stem[-2:]
+    return path, language
+
+
+def entry_of(path: Path, language: str = "en") -> LessonEntry:
+    """The entry of one file."""
+    try:
+        head = read_outline(path)[0]
+        words = head if (translation := translation_of(path, language)) is None else read_outline(translation)[0]
+    except LessonError as e:
+        return LessonEntry(path=path, language=language, title=path.stem, problem=str(e))
+    values = {key: value for _, key, value in head.entries}
+    minutes = values.get("minutes", "")
+    return LessonEntry(
+        path=path,
+        language=language,
+        title=words.title.text.replace("`", ""),
+        first_paragraph=words.body[0].text if words.body else "",
+        minutes=int(minutes) if re.fullmatch("[0-9]{1,3}", minutes) else MINUTES_DEFAULT,
+        is_mystery=values.get("kind") == "mystery",
+    )

@@ -1,0 +1,93 @@
+"""Conditions on the cluster's state: comparisons of readings, joined by ``and`` and ``or``."""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.quantities import QUANTITIES
+from kafkalab.lessons.readings import NONE, LessonReading, Names, Phrase, Situation, as_number, as_text, read_reading
+
+_ORDERINGS: Final = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
+SIGNS: Final = ("=", "!=", *_ORDERINGS, "has", "lacks")
+
+
+@dataclass(frozen=True, slots=True)
+class LessonComparison:
+    """A reading, a sign and a value."""
+
+    reading: LessonReading
+    sign: str
+    wanted: Phrase
+
+    def holds(self, situation: Situation) -> bool:
+        value, wanted = self.reading.take(situation), self.wanted.fill(situation)
+        left, right = as_number(value), as_number(wanted)
+        if self.sign in _ORDERINGS:
+            return left is not None and right is not None and bool(_ORDERINGS[self.sign](left, right))
+        if self.sign in ("has", "lacks"):
+            return value is not None and (wanted in as_text(value).split(",")) == (self.sign == "has")
+        is_equal = as_text(value) == wanted if left is None or right is None else left == right
+        return is_equal == (self.sign == "=")
+
+    def __str__(self) -> str:
+        return f"{self.reading} {self.sign} {self.wanted}"
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """Holds when all comparisons of one alternative do."""
+
+    alternatives: tuple[tuple[LessonComparison, ...], ...]
+
+    def holds(self, situation: Situation, *, skips_growth: bool = False) -> bool:
+        """:param skips_growth: take the comparisons with ``new`` as true."""
+        return any(all((skips_growth and one.reading.is_new) or one.holds(situation) for one in all_of) for all_of in self.alternatives)
+
+    def describe(self, situation: Situation) -> str:
+        """The condition with its present values, for the lesson's author."""
+        comparisons = [one for all_of in self.alternatives for one in all_of]
+        readings = [one.reading for one in comparisons] + [part for one in comparisons for part in one.wanted.parts]
+        values = {str(one): as_text(one.take(situation)) for one in readings if isinstance(one, LessonReading)}
+        return f"{self} ({'; '.join(f'{name}: {value}' for name, value in values.items())})"
+
+    def __str__(self) -> str:
+        return " or ".join(" and ".join(map(str, all_of)) for all_of in self.alternatives)
+
+
+def read_condition(words: Sequence[Phrase], names: Names) -> Condition:
+    """Read the words of a condition.
+
+    :raises ValueError: with the nearest valid word, or the right form.
+    """
+    return Condition(tuple(tuple(_read_comparison(one, names) for one in _split(all_of, "and")) for all_of in _split(words, "or")))
+
+
+def _split(words: Sequence[Phrase], separator: str) -> list[list[Phrase]]:
+    pieces: list[list[Phrase]] = [[]]
+    for word in words:
+        if str(word) == separator:
+            pieces.append([])
+        else:
+            pieces[-1].append(word)
+    return pieces
+
+
+def _read_comparison(words: Sequence[Phrase], names: Names) -> LessonComparison:
+    if len(words) < 3 or str(words[-2]) not in SIGNS or any(str(word) in SIGNS for word in words[:-2]):
+        text = translatable("Write a condition as QUANTITY SIGN VALUE, with spaces around the sign. The signs are: {signs}")
+        raise ValueError(text.format(signs=" ".join(SIGNS)))
+    reading, sign, wanted = read_reading(words[:-2], names), str(words[-2]), words[-1]
+    if wanted.is_fixed:
+        word, valid = str(wanted), QUANTITIES[reading.name].words if reading.name in QUANTITIES else ()
+        if valid and word not in (*valid, NONE):
+            raise unknown_word(word, valid)
+        if word in names:
+            raise ValueError(translatable("Write a remembered value in braces: {name}").format(name=f"{{{word}}}"))
+        if sign in _ORDERINGS and as_number(word) is None:
+            raise ValueError(translatable("'{word}' is not a number.").format(word=word))
+    return LessonComparison(reading, sign, wanted)

@@ -1,0 +1,146 @@
+"""What a lesson knows of its cluster: the reports of the nodes and of the programs, moment by moment."""
+
+from __future__ import annotations
+
+import time
+from bisect import bisect_left
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final, Generic, TypeVar
+
+from kafkalab.engine.capture.history import RequestHistory
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import ClientError
+
+if TYPE_CHECKING:
+    from kafkalab.engine.capture.row import Row
+    from kafkalab.engine.cluster.snapshot import ClusterSnapshot
+    from kafkalab.engine.telemetry.events import Event
+    from kafkalab.engine.telemetry.levels import Level, LevelKey
+    from kafkalab.lessons.stage import LessonStage
+    from kafkalab.workload.programs.program import ProgramStatus
+
+CLIENT_ID: Final = "kafkalab-window-lesson"
+KEPT_MAX: Final = 50_000
+"""Of events and of requests. Older ones stay in the counts that were asked for before they were dropped."""
+ANSWER_AGE_MAX_S: Final = 0.5
+ANSWER_TIMEOUT_S: Final = 3.0
+
+T = TypeVar("T")
+
+
+class Journal(Generic[T]):
+    """Items in the order of their arrival, counted up to any earlier length. A test sees each item once."""
+
+    def __init__(self) -> None:
+        self._items: list[T] = []
+        self._dropped = 0
+        self._matches: dict[Hashable, tuple[Callable[[T], object], list[int]]] = {}
+
+    def __len__(self) -> int:
+        return self._dropped + len(self._items)
+
+    def extend(self, items: Sequence[T]) -> None:
+        for test, numbers in self._matches.values():
+            numbers.extend(number for number, item in enumerate(items, len(self)) if test(item))
+        self._items += items
+        if (extra := len(self._items) - KEPT_MAX) > 0:
+            del self._items[:extra]
+            self._dropped += extra
+
+    def until(self, end: int) -> list[T]:
+        """The kept ones of the first ``end`` items."""
+        return self._items[: max(0, end - self._dropped)]
+
+    def count(self, key: Hashable, test: Callable[[T], object], end: int) -> int:
+        """How many of the first ``end`` items pass the test that the key stands for."""
+        if key not in self._matches:
+            self._matches[key] = test, [number for number, item in enumerate(self._items, self._dropped) if test(item)]
+        return bisect_left(self._matches[key][1], end)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Facts:
+    """The cluster at one moment."""
+
+    at_s: float
+    """By the monotonic clock."""
+    levels: Mapping[LevelKey, Level]
+    snapshot: ClusterSnapshot
+    programs: Mapping[str, ProgramStatus]
+    data_dir: Path
+    waiting_rows: Sequence[Row]
+    """The requests that have no answer yet."""
+    observer: ClusterObserver
+    events_end: int
+    rows_end: int
+
+    @property
+    def events(self) -> list[Event]:
+        """The events since the lesson began."""
+        return self.observer.events.until(self.events_end)
+
+    @property
+    def rows(self) -> list[Row]:
+        """The requests of clients, in the order in which they have ended."""
+        return self.observer.rows.until(self.rows_end)
+
+    def ask(self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
+        """What the brokers answer now, for what telemetry does not carry; the last answer if they give none."""
+        return self.observer.ask(key, question)
+
+
+class ClusterObserver:
+    """Follows a stage from one thread."""
+
+    def __init__(self, stage: LessonStage) -> None:
+        self.events: Final[Journal[Event]] = Journal()
+        self.rows: Final[Journal[Row]] = Journal()
+        self._stage = stage
+        self._reader = stage.cluster.hub.open_reader()
+        self._history = RequestHistory()
+        self._answers: dict[Hashable, Any] = {}
+        self._asked_s: dict[Hashable, float] = {}
+        access = stage.cluster.access
+        self._client = KafkaClient(access.bootstrap_servers, CLIENT_ID, timeout_s=ANSWER_TIMEOUT_S, security=access.security)
+
+    def look(self, *, is_exact: bool = False) -> Facts:
+        """The present moment.
+
+        :param is_exact: have the nodes report first. Otherwise the ledger may be half a second old.
+        :raises HostError: when the cluster is gone.
+        """
+        cluster = self._stage.cluster
+        if is_exact:
+            cluster.flush_telemetry()
+            self._asked_s.clear()
+        finished = self._history.update(cluster.read_requests(self._history.cursor)).finished
+        self.rows.extend([row for row in finished if row.client_id != CLIENT_ID])
+        snapshot = cluster.describe()
+        self.events.extend(self._reader.drain(KEPT_MAX)[0])
+        return Facts(
+            at_s=time.monotonic(),
+            levels=cluster.hub.levels(),
+            snapshot=snapshot,
+            programs=self._stage.roster.statuses(),
+            data_dir=cluster.data_dir,
+            waiting_rows=self._history.unfinished,
+            observer=self,
+            events_end=len(self.events),
+            rows_end=len(self.rows),
+        )
+
+    def ask(self, key: Hashable, question: Callable[[KafkaClient], T]) -> T | None:
+        """See :meth:`Facts.ask`."""
+        if key not in self._asked_s or time.monotonic() - self._asked_s[key] > ANSWER_AGE_MAX_S:
+            with suppress(ClientError):
+                self._answers[key] = question(self._client)
+            self._asked_s[key] = time.monotonic()
+        answer: T | None = self._answers.get(key)
+        return answer
+
+    def close(self) -> None:
+        self._reader.close()
+        self._client.close()

@@ -1,0 +1,97 @@
+"""A lesson as it was read from its file, in one language."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.lessons.conditions import Condition
+from kafkalab.lessons.orders import CommandOrder, LessonOrder
+from kafkalab.lessons.readings import Phrase, Situation
+from kafkalab.lessons.text import Paragraph, Text, TextSpan
+
+
+class DraftParagraph(NamedTuple):
+    """A paragraph whose spans still have readings in the place of numbers."""
+
+    spans: tuple[tuple[TextSpan, Phrase], ...]
+    is_item: bool
+
+
+Draft = tuple[DraftParagraph, ...]
+
+
+def fill(draft: Draft, situation: Situation) -> Text:
+    """A text with this run's numbers."""
+    return tuple(
+        Paragraph(tuple(span._replace(text=phrase.fill(situation, ", ")) for span, phrase in paragraph.spans), paragraph.is_item)
+        for paragraph in draft
+    )
+
+
+class Countdown(NamedTuple):
+    """How long something is expected to take."""
+
+    seconds: float
+    after: Condition | None
+    reason: Draft
+
+
+class Surprise(NamedTuple):
+    """A state that the lesson does not expect, with what the learner is told."""
+
+    condition: Condition
+    text: Draft
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LessonStep:
+    """One step, or the head with the set-up. The fields are the keys and labels of resources/manual/writing-lessons.md."""
+
+    id: str
+    line: int
+    title: str
+    text: Draft
+    page: tuple[Phrase, ...]
+    point: tuple[Phrase, ...]
+    prepare: tuple[LessonOrder, ...]
+    do: tuple[LessonOrder, ...]
+    test: tuple[LessonOrder, ...]
+    until: tuple[Condition, ...]
+    expect: tuple[Condition, ...]
+    steady_s: float
+    countdown: Countdown | None
+    surprises: tuple[Surprise, ...]
+    has_replay: bool
+    hints: tuple[Draft, ...]
+    question: Draft
+    choices: tuple[Draft, ...]
+    right: int | None
+    button: Draft
+    failure: Draft
+    explanation: Draft
+    tools: Phrase | None
+    python: Phrase | None
+
+    @property
+    def has_deeds(self) -> bool:
+        """Whether something is done to the cluster in this step. Otherwise it continues the step before."""
+        return bool(self.do or self.test) or any(isinstance(order, CommandOrder) for order in self.prepare)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Lesson:
+    """A lesson or a mystery."""
+
+    id: str
+    minutes: int
+    is_mystery: bool
+    options: ClusterOptions
+    """Of its own cluster, on free ports and in a temporary folder."""
+    head: LessonStep
+    steps: tuple[LessonStep, ...]
+
+    @property
+    def title(self) -> str:
+        return self.head.title

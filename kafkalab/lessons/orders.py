@@ -1,0 +1,109 @@
+"""The orders of a lesson: those of the cluster and of its clients, ``wait`` and ``remember``."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from kafkalab.engine.cluster.command import Call
+from kafkalab.engine.cluster.commands import COMMANDS
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.conditions import Condition, read_condition
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.quantities import QUANTITIES
+from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situation, read_reading, read_words
+from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
+from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
+
+SECONDS_MAX: Final = 600
+_BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values())}
+_NAME: Final = re.compile(r"[a-z][a-z0-9_-]*")
+
+
+@dataclass(frozen=True, slots=True)
+class CommandOrder:
+    """An order to the cluster or to its clients."""
+
+    words: tuple[Phrase, ...]
+    may_fail: bool
+    """It begins with ``try``: the learner may have done this already."""
+
+    def call(self, situation: Situation) -> Call:
+        """The command with this run's values.
+
+        :raises ValueError: when a value does not fit, as ``none`` for a node.
+        """
+        return _read_call([word.fill(situation) for word in self.words], checks_values=True)
+
+    def text(self, situation: Situation) -> str:
+        """The order as it is typed, with this run's values."""
+        return shlex.join(word.fill(situation) for word in self.words)
+
+
+@dataclass(frozen=True, slots=True)
+class WaitOrder:
+    """Waits for a condition."""
+
+    condition: Condition
+    at_most_s: float | None
+    """After this time the next order follows. Without it, a condition that does not come true is an error."""
+
+
+@dataclass(frozen=True, slots=True)
+class RememberOrder:
+    """Gives a name to the present value of a reading."""
+
+    name: str
+    reading: LessonReading
+
+
+LessonOrder = CommandOrder | WaitOrder | RememberOrder
+
+
+def read_order(line: str, names: set[str]) -> LessonOrder:
+    """Read an order. ``remember`` adds its name to ``names``.
+
+    :raises ValueError: with the nearest valid word, or the right form.
+    """
+    verb = line.split()[0]
+    words = read_words(line, names, has_quotes=verb not in ("wait", "remember"))
+    if verb == "wait":
+        if len(words) > 2 and str(words[-2]) == "at-most":
+            return WaitOrder(read_condition(words[1:-2], names), read_seconds(str(words[-1])))
+        return WaitOrder(read_condition(words[1:], names), None)
+    if verb == "remember":
+        if len(words) < 4 or str(words[2]) != "=" or not _NAME.fullmatch(name := str(words[1])):
+            raise ValueError(translatable("Write this as: {usage}").format(usage="remember name = QUANTITY"))
+        if name in (*QUANTITIES, NEW, NONE):
+            raise ValueError(translatable("'{name}' is a word of the vocabulary. Choose another name.").format(name=name))
+        order = RememberOrder(name, read_reading(words[3:], names))
+        names.add(name)
+        return order
+    may_fail = verb == "try" and len(words) > 1
+    words = words[may_fail:]
+    if str(words[0]) not in _BY_VERB:
+        raise unknown_word(str(words[0]), [*_BY_VERB, *([] if verb == "try" else ["wait", "remember", "try"])])
+    _read_call([word.example for word in words], checks_values=all(word.is_fixed for word in words))
+    return CommandOrder(tuple(words), may_fail)
+
+
+def read_seconds(word: str) -> float:
+    """:raises ValueError: for anything but a number of seconds."""
+    if not re.fullmatch(r"[0-9]{1,3}(\.[0-9]{1,3})?", word) or not 0 < float(word) <= SECONDS_MAX:
+        raise ValueError(translatable("'{word}' is not a number of seconds up to {most}.").format(word=word, most=SECONDS_MAX))
+    return float(word)
+
+
+def _read_call(words: Sequence[str], *, checks_values: bool) -> Call:
+    """:param checks_values: False while stand-ins take the place of some."""
+    call = _BY_VERB[words[0]].read(words[1:])
+    if call.name in CLIENT_ORDERS:
+        check_client_order(call)
+    elif call.name == "alter_brokers":
+        check_broker_settings(call.values["config"])
+    elif call.name in ("create_topic", "alter_topic"):
+        check_topic_settings(call.values["config"] or {}, checks_values=checks_values)
+    return call

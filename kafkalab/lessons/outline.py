@@ -1,0 +1,175 @@
+"""The parts of a lesson's file: sections by their headings, and in each its paragraphs by label, its choices and its blocks.
+
+Nothing is interpreted here, so a folder of lessons can be listed quickly.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.errors import LessonError
+from kafkalab.records.text_files import encoding_of
+
+FILE_BYTES_MAX: Final = 256 * 1024
+LINE_LENGTH_MAX: Final = 4_000
+LABELS: Final = ("Hint", "Question", "Button", "Wait", "Then", "Failed", "Unexpected")
+
+_HEADING: Final = re.compile(r"(#+)\s+(.*)")
+_ID: Final = re.compile(r"\{#([^{}]*)\}$")
+_LABEL: Final = re.compile(rf"({'|'.join(LABELS)}):\s*(.*)")
+_CHOICE: Final = re.compile(r"[-*] \[([ xX])\]\s+(.*)")
+_ITEM: Final = re.compile(r"[-*] +(.*)")
+_UNPRINTABLE: Final = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ue000\ue001]")
+"""Control characters would reach the terminal. The last two mark readings while Markdown is parsed."""
+
+
+class SourceText(NamedTuple):
+    """A heading, a paragraph or an item, with the number of its first line."""
+
+    line: int
+    text: str
+    is_item: bool = False
+
+
+class SourceBlock(NamedTuple):
+    """A fenced block, with the number of the fence's line."""
+
+    line: int
+    language: str
+    lines: list[str]
+
+
+@dataclass(slots=True)
+class Passage:
+    """The paragraphs from one label to the next label, block or heading."""
+
+    line: int
+    label: str
+    paragraphs: list[SourceText] = field(default_factory=list)
+
+
+@dataclass(slots=True)
+class SourceSection:
+    """The head of a lesson, or a step."""
+
+    title: SourceText
+    id: str
+    passages: list[Passage] = field(default_factory=list)
+    choices: list[SourceText] = field(default_factory=list)
+    right: list[int] = field(default_factory=list)
+    """The indexes of the choices that are marked."""
+    blocks: list[SourceBlock] = field(default_factory=list)
+
+    def labelled(self, label: str) -> list[Passage]:
+        """The passages with a label."""
+        return [passage for passage in self.passages if passage.label == label]
+
+    @property
+    def body(self) -> list[SourceText]:
+        """The paragraphs without a label."""
+        return [paragraph for passage in self.labelled("") for paragraph in passage.paragraphs]
+
+    @property
+    def entries(self) -> list[tuple[int, str, str]]:
+        """The line, key and value of each line in the ``lesson`` blocks."""
+        lines = (pair for block in self.blocks if block.language == "lesson" for pair in enumerate(block.lines, block.line + 1))
+        split = ((number, line.strip().partition(":")) for number, line in lines if line.strip() and not line.lstrip().startswith("#"))
+        return [(number, key.strip(), value.strip()) for number, (key, _, value) in split]
+
+
+def read_outline(path: Path) -> list[SourceSection]:
+    """The head and the steps of a file.
+
+    :raises LessonError: when the file cannot be read, or lacks its title.
+    """
+    sections: list[SourceSection] = []
+    passage: Passage | None = None
+    block: SourceBlock | None = None
+    continued: list[SourceText] | None = None  # its last element goes on in the next line
+    for number, raw in enumerate(_read_lines(path), 1):
+        line = raw.strip()
+        if block is not None:
+            if line == "```":
+                block = None
+            else:
+                block.lines.append(raw.rstrip())
+        elif not line:
+            continued = None
+        elif heading := _HEADING.fullmatch(line):
+            if len(heading[1]) != (2 if sections else 1):
+                raise LessonError(path, number, translatable("A lesson has one title with #, and then a heading with ## for each step."))
+            named = _ID.search(heading[2])
+            sections.append(SourceSection(SourceText(number, _ID.sub("", heading[2]).strip()), named[1] if named else ""))
+            passage = continued = None
+        elif not sections:
+            raise _no_title(path, number)
+        elif line.startswith("```"):
+            block = SourceBlock(number, line[3:].strip(), [])
+            sections[-1].blocks.append(block)
+            passage = continued = None
+        elif choice := _CHOICE.fullmatch(line):
+            continued = sections[-1].choices
+            if choice[1] != " ":
+                sections[-1].right.append(len(continued))
+            continued.append(SourceText(number, choice[2]))
+        else:
+            label, item = _LABEL.fullmatch(line), _ITEM.fullmatch(line)
+            if continued is not None and not label and not item:
+                continued[-1] = continued[-1]._replace(text=f"{continued[-1].text} {line}".strip())
+                continue
+            if label or passage is None:
+                passage = Passage(number, label[1] if label else "")
+                sections[-1].passages.append(passage)
+            continued = passage.paragraphs
+            continued.append(SourceText(number, label[2] if label else item[1] if item else line, item is not None))
+    if block is not None:
+        raise LessonError(path, block.line, translatable("This block is not closed by a line with ```."))
+    if not sections:
+        raise _no_title(path, 1)
+    return sections
+
+
+def _no_title(path: Path, line: int) -> LessonError:
+    return LessonError(path, line, translatable("A lesson begins with its title: # Title"))
+
+
+def _read_lines(path: Path) -> list[str]:
+    try:
+        # Opening a pipe would wait for its writer.
+        if not path.is_file():
+            raise LessonError(path, 0, translatable("There is no such file."))
+        with path.open("rb") as file:
+            content = file.read(FILE_BYTES_MAX + 1)
+    except OSError as e:
+        raise LessonError(path, 0, translatable("The file cannot be read: {reason}.").format(reason=e.strerror)) from None
+    if len(content) > FILE_BYTES_MAX:
+        raise LessonError(path, 0, translatable("A lesson can have at most {size} KiB.").format(size=FILE_BYTES_MAX // 1024))
+    encoding = encoding_of(content)
+    try:
+        text = content.decode(encoding)
+    except UnicodeDecodeError as e:
+        line = content[: e.start].decode(encoding, "replace").count("\n") + 1
+        raise LessonError(path, line, translatable("This line is neither UTF-8 nor UTF-16. Save the file as UTF-8.")) from None
+    lines = [_UNPRINTABLE.sub("\ufffd", line) for line in re.split(r"\r\n?|\n", text)]
+    for number, one in enumerate(lines, 1):
+        if len(one) > LINE_LENGTH_MAX:
+            raise LessonError(path, number, translatable("A line can have at most {count} characters.").format(count=LINE_LENGTH_MAX))
+    return lines
+
+
+def translation_of(path: Path, language: str) -> Path | None:
+    """The file with a lesson's words in another language, if its folder has one."""
+    translation = path.with_name(f"{path.stem}.{language}{path.suffix}")
+    return translation if language != "en" and is_in_its_folder(translation) else None
+
+
+def is_in_its_folder(path: Path) -> bool:
+    """Whether a file exists, and is no link to another folder."""
+    try:
+        return path.is_file() and path.resolve().parent == path.parent.resolve()
+    except OSError:
+        return False

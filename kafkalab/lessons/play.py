@@ -1,0 +1,316 @@
+"""The state machine of a lesson. The window, the terminal and the check all drive this one.
+
+A step ends when the cluster's state says so, whatever has brought that about. All calls block, and belong to one thread.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Any, Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import joined, translatable
+from kafkalab.lessons.conditions import Condition
+from kafkalab.lessons.equivalents import equivalents
+from kafkalab.lessons.facts import ClusterObserver, Facts
+from kafkalab.lessons.lesson import Countdown, Lesson, LessonStep, Surprise, fill
+from kafkalab.lessons.orders import CommandOrder, LessonOrder, RememberOrder, WaitOrder, read_order
+from kafkalab.lessons.quantities import Value
+from kafkalab.lessons.readings import Situation
+from kafkalab.lessons.stage import LessonStage
+from kafkalab.lessons.text import plain
+from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.workload.orders import CLIENT_ORDERS, ClientOrders
+
+LOOK_INTERVAL_S: Final = 0.15
+WAIT_TIMEOUT_S: Final = 60.0
+EXPECT_TIMEOUT_S: Final = 8.0
+"""What an explanation claims may be reported a little later than what ends its step."""
+_OPEN: Final = (Phase.ASKING, Phase.WORKING)
+
+
+class LessonEnded(Exception):
+    """The lesson was closed while it waited."""
+
+
+def first_view(lesson: Lesson) -> LessonView:
+    """A lesson before its set-up."""
+    return LessonView(title=lesson.title, steps=tuple(StepView(id=step.id, title=step.title) for step in lesson.steps))
+
+
+class LessonPlay:
+    """One run of a lesson. A call that does not fit the phase does nothing.
+
+    Every call raises :class:`HostError` when the cluster is gone or the lesson's own orders fail, and :class:`LessonEnded`
+    once ``ending`` is set.
+
+    :param on_change: gets each new view.
+    """
+
+    def __init__(self, lesson: Lesson, stage: LessonStage, on_change: Callable[[LessonView], None], ending: threading.Event) -> None:
+        self.view = first_view(lesson)
+        self.missing: Final[list[str]] = []
+        """The readings that a text has shown as ``none``."""
+        self._lesson = lesson
+        self._stage = stage
+        self._on_change = on_change
+        self._ending = ending
+        self._observer = ClusterObserver(stage)
+        self._remembered: dict[str, Value] = {}
+        self._now = self._since = self._observer.look()
+        self._steady: deque[Facts] = deque()
+        """The moments without a break of ``until``, back to the first that is as old as ``steady`` asks."""
+        self._countdown: Countdown | None = None
+        """The countdown that may still begin."""
+        self._deed_at_ms = 0.0
+
+    @property
+    def step(self) -> LessonStep:
+        return self._lesson.steps[self.view.index]
+
+    @property
+    def situation(self) -> Situation:
+        """What conditions are judged by, as of the last look."""
+        return Situation(self._now, self._since, self._remembered)
+
+    def close(self) -> None:
+        self._observer.close()
+
+    # --- what the learner and the clock do -----------------------------------------------------------------
+
+    def set_up(self) -> None:
+        """Give the orders of the head, and begin the first step."""
+        head = self._lesson.head
+        self._countdown = head.countdown
+        self._prepare(head.prepare)
+        self._since = self._look(is_exact=True)
+        self._deed_at_ms = time.time() * 1000
+        self._show(intro=fill(head.text, self._for_texts()))
+        self._show_step(wait="", wait_ends_ms=None)
+        self._begin(0)
+
+    def poll(self) -> None:
+        """Look at the cluster, and end the step if its state says so."""
+        if self.view.phase is Phase.WORKING and self.view.step.is_done:
+            self.next()
+        elif self.view.phase in _OPEN:
+            self._look()
+            surprise = self.surprise()
+            self._show(surprise=() if surprise is None else fill(surprise.text, self.situation))
+            is_held_back = (self.view.phase is Phase.ASKING and not self.step.do) or (self._lesson.is_mystery and surprise is not None)
+            if not self.step.test and self._is_met() and not is_held_back:
+                self._finish()
+
+    def answer(self, choice: int) -> None:
+        """Take the learner's prediction. With a button, the deed follows."""
+        if self.view.phase is not Phase.ASKING or choice not in range(len(self.step.choices)):
+            return
+        self._show_step(chosen=choice, phase=Phase.WORKING, can_do=bool(self.step.do))
+        if self.step.button:
+            self.do_it()
+        elif not self.step.until:
+            self._finish()
+
+    def do_it(self) -> None:
+        """Do it for me."""
+        if self.view.step.can_do:
+            if not self.step.test:
+                self._start_deed()
+            self._attempt(self.step.do)
+
+    def give(self, line: str) -> None:
+        """Carry out an order that the learner has typed.
+
+        :raises ValueError: when it is no order.
+        """
+        self._attempt([read_order(line, set(self._remembered))])
+
+    def test(self) -> None:
+        """Run the trial of a task, and judge it."""
+        if not self.view.step.can_test:
+            return
+        self._since = self._look(is_exact=True)
+        self._show_step(failure=())
+        self._start_deed()
+        self._attempt(self.step.test)
+        self._look(is_exact=True)
+        if not self.view.problem and self._is_met():
+            self._finish()
+        else:
+            self._countdown = None
+            self._show_step(failure=fill(self.step.failure, self._for_texts()), wait="", wait_ends_ms=None)
+
+    def next(self) -> None:
+        """Leave a step that is done, or one that only has to be read."""
+        view = self.view
+        if view.phase is Phase.FINISHED or not (view.step.is_done or view.step.can_go_on):
+            return
+        if not view.step.is_done:
+            self._finish()
+            if self.view.phase is Phase.EXPLAINING:
+                return
+        if view.index + 1 < len(view.steps):
+            self._show_step(can_go_on=False, phase=Phase.PREPARING)
+            self._begin(view.index + 1)
+        else:
+            self._show_step(can_go_on=False, phase=Phase.FINISHED)
+
+    # --- judging -------------------------------------------------------------------------------------------
+
+    def surprise(self) -> Surprise | None:
+        """The first unexpected state that holds."""
+        return next((one for one in (*self.step.surprises, *self._lesson.head.surprises) if one.condition.holds(self.situation)), None)
+
+    def unmet(self, conditions: Sequence[Condition]) -> list[Condition]:
+        """The conditions that do not hold."""
+        return [condition for condition in conditions if not condition.holds(self.situation)]
+
+    def _is_met(self) -> bool:
+        until, steady_s, moments = self.step.until, self.step.steady_s, self._steady
+        if not steady_s:
+            return bool(until) and not self.unmet(until)
+        if not all(condition.holds(self.situation, skips_growth=True) for condition in until):
+            moments.clear()
+            return False
+        moments.append(self._now)
+        while len(moments) > 1 and self._now.at_s - moments[1].at_s >= steady_s:
+            moments.popleft()
+        lately = self.situation._replace(since=moments[0])
+        return self._now.at_s - moments[0].at_s >= steady_s and all(condition.holds(lately) for condition in until)
+
+    # --- the beginning and the end of a step ---------------------------------------------------------------
+
+    def _begin(self, index: int) -> None:
+        self._show(index=index, phase=Phase.PREPARING, surprise=(), problem="")
+        step = self.step
+        self._steady.clear()
+        self._countdown = None
+        self._look(is_exact=True)
+        if step.has_deeds:
+            self._since, self._deed_at_ms = self._now, time.time() * 1000
+        # A button starts the countdown, unless that waits for a condition which the learner's own deed can meet.
+        if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
+            self._countdown = step.countdown
+        if step.prepare:
+            self._prepare(step.prepare)
+            self._look(is_exact=True)
+            if step.do:
+                self._since = self._now
+        situation = self._for_texts()
+        tools, python = equivalents(step.do, self.situation)
+        self._show_step(
+            phase=Phase.ASKING if step.question else Phase.WORKING,
+            text=fill(step.text, situation),
+            is_task=bool(step.test) or self._lesson.is_mystery or not any(later.do for later in self._lesson.steps[index + 1 :]),
+            page=tuple(word.fill(situation) for word in step.page),
+            point=" ".join(word.fill(situation) for word in step.point),
+            hints=tuple(fill(hint, situation) for hint in step.hints),
+            question=fill(step.question, situation),
+            choices=tuple(fill(choice, situation) for choice in step.choices),
+            button=plain(fill(step.button, situation)),
+            can_do=bool(step.do) and not step.question,
+            can_test=bool(step.test),
+            can_go_on=not step.until and not step.question,
+            tools=tools if step.tools is None else step.tools.fill(situation),
+            python=python if step.python is None else step.python.fill(situation),
+        )
+
+    def _finish(self) -> None:
+        step = self.step
+        self._countdown = None
+        self._look(is_exact=True)
+        is_as_expected = self._wait(step.expect, EXPECT_TIMEOUT_S)
+        self._show_step(
+            phase=Phase.EXPLAINING if step.explanation or step.question or step.has_replay else Phase.WORKING,
+            is_done=True,
+            right=step.right if is_as_expected else None,
+            explanation=fill(step.explanation, self._for_texts()),
+            can_do=False,
+            can_test=False,
+            can_go_on=bool(step.explanation or step.question or step.has_replay),
+            wait="",
+            wait_ends_ms=None,
+            replay=(self._deed_at_ms, time.time() * 1000) if step.has_replay else None,
+        )
+        self._show(surprise=(), problem="")
+
+    # --- orders --------------------------------------------------------------------------------------------
+
+    def _start_deed(self) -> None:
+        self._deed_at_ms = time.time() * 1000
+        if self.step.button:
+            self._countdown = self.step.countdown
+            self._show_step(wait="", wait_ends_ms=None)
+
+    def _prepare(self, orders: Sequence[LessonOrder]) -> None:
+        for order in orders:
+            self._give(order)
+
+    def _attempt(self, orders: Sequence[LessonOrder]) -> None:
+        """Give all orders, also after one has failed: the learner may have done that part, and a later one may end a fault."""
+        self._show(is_busy=True, problem="", surprise=())
+        problem = ""
+        for order in orders:
+            try:
+                self._give(order)
+            except HostError as e:
+                problem = problem or str(e)
+        self._show(is_busy=False, problem=problem)
+
+    def _give(self, order: LessonOrder) -> None:
+        match order:
+            case RememberOrder(name, reading):
+                self._look(is_exact=True)
+                self._remembered[name] = reading.take(self.situation)
+            case WaitOrder(condition, at_most_s):
+                self._look(is_exact=True)
+                if not self._wait([condition], at_most_s or WAIT_TIMEOUT_S) and at_most_s is None:
+                    text = translatable("This did not happen within {seconds:g} s: {condition}")
+                    raise HostError(text.format(seconds=WAIT_TIMEOUT_S, condition=condition.describe(self.situation)))
+            case CommandOrder():
+                self._look()
+                try:
+                    call = order.call(self.situation)
+                    call.carry_out(ClientOrders(self._stage.roster) if call.name in CLIENT_ORDERS else self._stage.cluster)
+                except (HostError, ValueError) as e:
+                    if not order.may_fail:
+                        raise HostError(joined((order.text(self.situation), e), ": ")) from None
+
+    def _wait(self, conditions: Sequence[Condition], timeout_s: float) -> bool:
+        deadline_s = self._now.at_s + timeout_s
+        while self.unmet(conditions):
+            if self._now.at_s >= deadline_s:
+                return False
+            self._ending.wait(LOOK_INTERVAL_S)
+            self._look()
+        return True
+
+    # --- looking and showing -------------------------------------------------------------------------------
+
+    def _look(self, *, is_exact: bool = False) -> Facts:
+        if self._ending.is_set():
+            raise LessonEnded
+        self._now = self._observer.look(is_exact=is_exact)
+        countdown = self._countdown
+        if countdown is not None and (countdown.after is None or countdown.after.holds(self.situation)):
+            self._countdown = None
+            self._show_step(wait=plain(fill(countdown.reason, self.situation)), wait_ends_ms=(time.time() + countdown.seconds) * 1000)
+        return self._now
+
+    def _for_texts(self) -> Situation:
+        return self.situation._replace(missing=self.missing)
+
+    def _show_step(self, *, phase: Phase | None = None, **changes: Any) -> None:
+        steps = list(self.view.steps)
+        steps[self.view.index] = replace(self.view.step, **changes)
+        self._show(steps=tuple(steps), phase=phase or self.view.phase)
+
+    def _show(self, **changes: Any) -> None:
+        view = replace(self.view, **changes)
+        if view != self.view:
+            self.view = view
+            self._on_change(view)

@@ -1,0 +1,67 @@
+"""Counts of requests, events and findings."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import fields
+from fnmatch import fnmatchcase
+from functools import lru_cache
+from typing import Final
+
+from kafkalab.engine.capture.query import RequestFilter, parse_filter
+from kafkalab.engine.findings.kinds import DIAGNOSES
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.engine.telemetry.wording import WORDINGS
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+
+_EVENTS: Final = {kind.__name__: kind for kind in WORDINGS}
+_FINDINGS: Final = tuple(diagnosis.kind for diagnosis in DIAGNOSES)
+
+
+@lru_cache
+def _filter(*terms: str) -> RequestFilter:
+    return parse_filter(" ".join(terms))
+
+
+@quantity("requests", "FILTER…", check=_filter)
+def requests(facts: Facts, *terms: str) -> Value:
+    """How many requests of clients match a filter of the Requests page."""
+    wanted = _filter(*terms)
+    if "is:waiting" in terms:
+        return len(wanted.select(facts.waiting_rows))
+    return facts.observer.rows.count(terms, lambda row: wanted.select((row,)), facts.rows_end)
+
+
+@lru_cache
+def _event_test(name: str, *pairs: str) -> Callable[[Event], bool]:
+    if name not in _EVENTS:
+        raise unknown_word(name, _EVENTS)
+    kind = _EVENTS[name]
+    patterns = {key: pattern.lower() for key, _, pattern in (pair.partition("=") for pair in pairs)}
+    known = [field.name for field in fields(kind)]
+    for key in patterns:
+        if key not in known:
+            raise unknown_word(key, known)
+    return lambda event: type(event) is kind and all(fnmatchcase(str(getattr(event, key)).lower(), one) for key, one in patterns.items())
+
+
+@quantity("events", "KIND [FIELD=VALUE…]", check=_event_test)
+def events(facts: Facts, *words: str) -> Value:
+    """How many events of a kind have these values, in which ``*`` stands for any text."""
+    return facts.observer.events.count(words, _event_test(*words), facts.events_end)
+
+
+def _check_finding(kind: str | None = None) -> None:
+    if kind is not None and kind not in _FINDINGS:
+        raise unknown_word(kind, _FINDINGS)
+
+
+@quantity("findings", "[KIND]", check=_check_finding)
+def findings(facts: Facts, kind: str | None = None) -> Value:
+    """How many findings are not over."""
+    level = facts.levels.get(FindingsKey())
+    return sum(not one.is_over and kind in (None, one.kind) for one in level.findings) if isinstance(level, FindingsLevel) else 0

@@ -1,0 +1,57 @@
+"""Quantities of consumer groups."""
+
+from __future__ import annotations
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+from kafkalab.lessons.quantities.topics import partitions_at
+
+
+@quantity("members", "GROUP")
+def members(facts: Facts, group: str) -> Value:
+    """How many members a group has."""
+    return 0 if (found := facts.snapshot.groups.get(group)) is None else len(found.members)
+
+
+@quantity("idle-members", "GROUP")
+def idle_members(facts: Facts, group: str) -> Value:
+    """How many members of a stable group have no partition."""
+    found = facts.snapshot.groups.get(group)
+    return None if found is None or found.state != "Stable" else sum(not member.assignment for member in found.members)
+
+
+@quantity("group-state", "GROUP", words=("Empty", "PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "Stable"))
+def group_state(facts: Facts, group: str) -> Value:
+    """The state of a group."""
+    return None if (found := facts.snapshot.groups.get(group)) is None else found.state
+
+
+@quantity("generation", "GROUP")
+def generation(facts: Facts, group: str) -> Value:
+    """The generation, or the group epoch."""
+    return None if (found := facts.snapshot.groups.get(group)) is None else found.generation
+
+
+def _commits(facts: Facts, group: str, place: str) -> list[int | None]:
+    offsets = {} if (found := facts.snapshot.groups.get(group)) is None else found.committed
+    return [offsets.get(TopicPartition(one.topic, one.partition)) for one in partitions_at(facts, place)]
+
+
+@quantity("committed", "GROUP PLACE")
+def committed(facts: Facts, group: str, place: str) -> Value:
+    """The sum of the committed offsets."""
+    offsets = [offset for offset in _commits(facts, group, place) if offset is not None]
+    return sum(offsets) if offsets else None
+
+
+@quantity("lag", "GROUP PLACE")
+def lag(facts: Facts, group: str, place: str) -> Value:
+    """The offsets from the commits to the high watermarks. A partition without a commit counts from the start of its log."""
+    leaders = [one.replica_states.get(one.leader) for one in partitions_at(facts, place)]
+    lags = [
+        max(0, leader.high_watermark - (leader.log_start_offset if offset is None else offset))
+        for leader, offset in zip(leaders, _commits(facts, group, place), strict=True)
+        if leader is not None
+    ]
+    return sum(lags) if lags and len(lags) == len(leaders) else None

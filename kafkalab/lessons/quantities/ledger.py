@@ -1,0 +1,30 @@
+"""The counts of the ledger."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.ledger import GROUP_KINDS, PRODUCER_KINDS, LedgerKey, LedgerLevel
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+
+
+def _ledger(facts: Facts, topic: str) -> LedgerLevel:
+    level = facts.levels.get(LedgerKey(topic))
+    return level if isinstance(level, LedgerLevel) else LedgerLevel()
+
+
+def _add_count_of_producers(kind: str) -> None:
+    @quantity(kind.replace("_", "-"), "TOPIC [CLIENT]")
+    def count(facts: Facts, topic: str, client: str | None = None) -> Value:
+        return sum(getattr(one, kind) for one in _ledger(facts, topic).producers if client in (None, one.client_id))
+
+
+def _add_count_of_groups(kind: str) -> None:
+    @quantity(kind.replace("_", "-"), "TOPIC [GROUP]")
+    def count(facts: Facts, topic: str, group: str | None = None) -> Value:
+        return sum(getattr(one, kind) for one in _ledger(facts, topic).groups if group in (None, one.group))
+
+
+for _kind in ("acknowledged", *PRODUCER_KINDS):
+    _add_count_of_producers(_kind)
+for _kind in GROUP_KINDS:
+    _add_count_of_groups(_kind)

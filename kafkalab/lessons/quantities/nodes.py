@@ -1,0 +1,71 @@
+"""Quantities of nodes, of the quorum and of links."""
+
+from __future__ import annotations
+
+from kafkalab.engine.cluster.snapshot import NodeSnapshot
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.levels import LinksKey, LinksLevel
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+
+
+def _node(facts: Facts, node_id: int) -> NodeSnapshot | None:
+    return next((node for node in facts.snapshot.nodes if node.node_id == node_id), None)
+
+
+@quantity("bootstrap")
+def bootstrap(facts: Facts) -> Value:
+    """The addresses of all brokers."""
+    return facts.snapshot.bootstrap_servers
+
+
+@quantity("address", "NODE")
+def address(facts: Facts, node_id: int) -> Value:
+    """The address of one node."""
+    return None if (node := _node(facts, node_id)) is None else node.address
+
+
+@quantity("folder", "NODE PARTITION")
+def folder(facts: Facts, node_id: int, partition: TopicPartition) -> Value:
+    """The folder of a replica."""
+    name = f"{partition.topic}-{partition.partition}"
+    found = (path for pattern in (f"*-{node_id}/*", f"*-{node_id}/*/*") for path in facts.data_dir.glob(pattern) if path.name == name)
+    return next(map(str, found), None)
+
+
+@quantity("state", "NODE", words=("starting", "running", "paused", "stopping", "stopped", "killed", "crashed"))
+def state(facts: Facts, node_id: int) -> Value:
+    """The state of a node."""
+    return None if (node := _node(facts, node_id)) is None else node.state
+
+
+@quantity("fenced", "NODE", words=("yes", "no"))
+def fenced(facts: Facts, node_id: int) -> Value:
+    """Whether a broker is out of service."""
+    return None if (node := _node(facts, node_id)) is None else "yes" if node.fenced else "no"
+
+
+@quantity("running-nodes")
+def running_nodes(facts: Facts) -> Value:
+    """How many nodes run."""
+    return sum(node.is_running for node in facts.snapshot.nodes)
+
+
+@quantity("active-controller")
+def active_controller(facts: Facts) -> Value:
+    """The leader of the quorum."""
+    return None if facts.snapshot.controller < 0 else facts.snapshot.controller
+
+
+@quantity("quorum-epoch")
+def quorum_epoch(facts: Facts) -> Value:
+    """The newest epoch of the quorum."""
+    return facts.snapshot.quorum_epoch
+
+
+@quantity("cut-links", "[NODE]")
+def cut_links(facts: Facts, node_id: int | None = None) -> Value:
+    """How many pairs of parties are cut off from each other, in one direction or both."""
+    level = facts.levels.get(LinksKey())
+    pairs = {frozenset((link.source, link.target)) for link in level.links if link.is_cut} if isinstance(level, LinksLevel) else set()
+    return sum(node_id is None or node_id in pair for pair in pairs)

@@ -1,0 +1,82 @@
+"""How a quantity is defined: a name, the usage of its arguments, and a function of the facts."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Any, Final, TypeVar
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+
+Value = int | float | str | tuple[int | str, ...] | None
+"""None stands for what does not exist."""
+F = TypeVar("F", bound=Callable[..., Value])
+
+QUANTITIES: Final[dict[str, Quantity]] = {}
+_NUMBER: Final = re.compile("[0-9]{1,18}")
+
+
+@dataclass(frozen=True, slots=True)
+class Quantity:
+    """Something that a lesson can read from its cluster."""
+
+    name: str
+    parameters: tuple[str, ...]
+    measure: Callable[..., Value]
+    check: Callable[..., object] | None
+    words: tuple[str, ...]
+
+    @property
+    def usage(self) -> str:
+        return " ".join((self.name, *self.parameters))
+
+    def read_arguments(self, words: Sequence[str]) -> list[Any]:
+        """The arguments of ``measure`` after the facts.
+
+        :raises ValueError: with the usage.
+        """
+        takes_rest = "…" in "".join(self.parameters)
+        needed = sum(not one.startswith("[") for one in self.parameters)
+        if len(words) < needed or (len(words) > len(self.parameters) and not takes_rest):
+            raise self._misused()
+        kinds = [one.strip("[]") for one in self.parameters]
+        return [self._read(kinds[min(at, len(kinds) - 1)], word) for at, word in enumerate(words)]
+
+    def _read(self, kind: str, word: str) -> object:
+        if kind in ("NODE", "NUMBER"):
+            if not _NUMBER.fullmatch(word):
+                raise self._misused()
+            return int(word)
+        if kind == "PARTITION":
+            if (partition := partition_named(word)) is None:
+                raise self._misused()
+            return partition
+        return word
+
+    def _misused(self) -> ValueError:
+        return ValueError(translatable("Write this as: {usage}").format(usage=self.usage))
+
+
+def partition_named(word: str) -> TopicPartition | None:
+    """The partition that a word such as ``orders-0`` names."""
+    topic, _, number = word.rpartition("-")
+    return TopicPartition(topic, int(number)) if topic and _NUMBER.fullmatch(number) else None
+
+
+def quantity(name: str, usage: str = "", *, check: Callable[..., object] | None = None, words: Sequence[str] = ()) -> Callable[[F], F]:
+    """Add a function of the facts to the vocabulary.
+
+    :param usage: its arguments. NODE and NUMBER arrive as ``int``, PARTITION as ``TopicPartition``, any other as text.
+        ``[X]`` may be left out, and ``X…`` takes all further words.
+    :param check: gets the arguments when a file is read, and raises ValueError for a mistake.
+    :param words: all values of a quantity that has words as values.
+    """
+
+    def add(measure: F) -> F:
+        assert name not in QUANTITIES, name
+        QUANTITIES[name] = Quantity(name, tuple(usage.split()), measure, check, tuple(words))
+        return measure
+
+    return add

@@ -1,0 +1,96 @@
+"""Quantities of topics, partitions and their logs."""
+
+from __future__ import annotations
+
+from kafkalab.engine.client.configs import topic_values
+from kafkalab.engine.cluster.snapshot import PartitionSnapshot
+from kafkalab.engine.common.config import TOPIC_CONFIGS
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, partition_named, quantity
+
+
+def partition_of(facts: Facts, wanted: TopicPartition) -> PartitionSnapshot | None:
+    """A partition, if it exists."""
+    topic = facts.snapshot.topics.get(wanted.topic)
+    return None if topic is None else next((one for one in topic.partitions if one.partition == wanted.partition), None)
+
+
+def partitions_at(facts: Facts, place: str) -> tuple[PartitionSnapshot, ...]:
+    """All partitions of the topic with this name, or else the one partition with it."""
+    if (topic := facts.snapshot.topics.get(place)) is not None:
+        return topic.partitions
+    named = partition_named(place)
+    found = None if named is None else partition_of(facts, named)
+    return () if found is None else (found,)
+
+
+@quantity("partitions", "TOPIC")
+def partitions(facts: Facts, topic: str) -> Value:
+    """How many partitions a topic has."""
+    return None if (found := facts.snapshot.topics.get(topic)) is None else len(found.partitions)
+
+
+def _check_setting(_topic: str, name: str) -> None:
+    if name not in TOPIC_CONFIGS:
+        raise unknown_word(name, TOPIC_CONFIGS)
+
+
+@quantity("setting", "TOPIC KEY", check=_check_setting)
+def setting(facts: Facts, topic: str, name: str) -> Value:
+    """The value of a topic's setting that is in effect."""
+    values = facts.ask(("setting", topic, name), lambda client: topic_values(client, [topic], [name]))
+    return (values or {}).get(topic, {}).get(name)
+
+
+@quantity("leader", "PARTITION")
+def leader(facts: Facts, partition: TopicPartition) -> Value:
+    """The leader, as the controller has it."""
+    return None if (found := partition_of(facts, partition)) is None or found.leader < 0 else found.leader
+
+
+@quantity("follower", "PARTITION [NUMBER]")
+def follower(facts: Facts, partition: TopicPartition, number: int = 1) -> Value:
+    """The first, second … of the replicas that do not lead."""
+    found = partition_of(facts, partition)
+    followers = [] if found is None else [node_id for node_id in found.replicas if node_id != found.leader]
+    return followers[number - 1] if 0 < number <= len(followers) else None
+
+
+@quantity("leader-epoch", "PARTITION")
+def leader_epoch(facts: Facts, partition: TopicPartition) -> Value:
+    """The leader epoch."""
+    return None if (found := partition_of(facts, partition)) is None else found.leader_epoch
+
+
+@quantity("replicas", "PARTITION")
+def replicas(facts: Facts, partition: TopicPartition) -> Value:
+    """The brokers that have a replica."""
+    return None if (found := partition_of(facts, partition)) is None else found.replicas
+
+
+@quantity("isr", "PARTITION")
+def isr(facts: Facts, partition: TopicPartition) -> Value:
+    """The in-sync replicas."""
+    return None if (found := partition_of(facts, partition)) is None else tuple(sorted(found.isr))
+
+
+@quantity("isr-size", "PARTITION")
+def isr_size(facts: Facts, partition: TopicPartition) -> Value:
+    """How many replicas are in sync."""
+    return None if (found := partition_of(facts, partition)) is None else len(found.isr)
+
+
+def _add_log_quantity(name: str, field: str) -> None:
+    @quantity(name, "PLACE [NODE]")
+    def total(facts: Facts, place: str, node_id: int | None = None) -> Value:
+        states = [one.replica_states.get(one.leader if node_id is None else node_id) for one in partitions_at(facts, place)]
+        return sum(getattr(state, field) for state in states) if states and None not in states else None
+
+
+_add_log_quantity("log-start", "log_start_offset")
+_add_log_quantity("log-end", "log_end_offset")
+_add_log_quantity("high-watermark", "high_watermark")
+_add_log_quantity("segments", "segments")
+_add_log_quantity("log-bytes", "size_bytes")

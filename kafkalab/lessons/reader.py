@@ -1,0 +1,332 @@
+"""Reads a lesson's file, and refuses a mistake with its line. resources/manual/writing-lessons.md describes the format."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+from pathlib import Path
+from typing import Final, NamedTuple, TypeVar
+
+from kafkalab.engine.cluster.commands import setting_text
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.common.config import BrokerConfig, ConfigError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.conditions import Condition, read_condition
+from kafkalab.lessons.errors import LessonError, at_line, unknown_word
+from kafkalab.lessons.lesson import Countdown, Draft, DraftParagraph, Lesson, LessonStep, Surprise
+from kafkalab.lessons.orders import LessonOrder, read_order, read_seconds
+from kafkalab.lessons.outline import LABELS, SourceSection, SourceText, read_outline, translation_of
+from kafkalab.lessons.readings import LessonReading, MarkedText, Phrase, read_words
+from kafkalab.lessons.settings import check_broker_settings
+from kafkalab.lessons.sights import check_control, check_page
+from kafkalab.lessons.syllabus import COURSE_IDS, MINUTES_DEFAULT
+from kafkalab.lessons.text import read_spans
+from kafkalab.scenarios.stage import QUICK
+
+SETTINGS: Final[Mapping[str, object]] = {**QUICK, "transaction.state.log.num.partitions": 1, "group.initial.rebalance.delay.ms": 0}
+"""Of every lesson's cluster, unless the lesson has its own."""
+NODES_MAX: Final = 9
+_SHARED_KEYS: Final = ("prepare", "unexpected", "countdown")
+HEAD_KEYS: Final = ("minutes", "kind", "brokers", "controllers", "combined", "log-dirs", "racks", "setting", *_SHARED_KEYS)
+STEP_KEYS: Final = ("page", "point", "do", "until", "expect", "test", "steady", "replay", *_SHARED_KEYS)
+_REPEATED: Final = frozenset({"setting", "prepare", "unexpected", "do", "until", "expect", "test", "Hint", "Unexpected"})
+_HEAD_LABELS: Final = ("", "Unexpected", "Wait")
+_NEEDS: Final = (
+    ("Question", "expect"),
+    ("countdown", "Wait"),
+    ("Wait", "countdown"),
+    ("do", "until"),
+    ("steady", "until"),
+    ("test", "until"),
+    ("test", "do"),
+    ("test", "Button"),
+    ("test", "Failed"),
+    ("Failed", "test"),
+    ("Button", "do"),
+)
+"""A key or label, and another one that a step with it must have."""
+_EXCLUDES: Final = (("test", "Question"), ("test", "steady"))
+_LIKE_A_LABEL: Final = re.compile(r"([A-Za-z]+):")
+
+T = TypeVar("T")
+
+
+class SourceFile(NamedTuple):
+    """A file with its head and its steps."""
+
+    path: Path
+    sections: list[SourceSection]
+
+
+def read_lesson(path: Path, language: str = "en") -> Lesson:
+    """A lesson, with the words of its translation if its folder has one.
+
+    :raises LessonError: for a mistake in either file.
+    """
+    source = words = SourceFile(path, read_outline(path))
+    if len(source.sections) < 2:
+        raise LessonError(path, source.sections[0].title.line, translatable("A lesson needs a step: ## Title"))
+    _name_steps(source)
+    if (translation := translation_of(path, language)) is not None:
+        words = SourceFile(translation, read_outline(translation))
+        _name_steps(words)
+        _check_translation(source, words)
+    names: set[str] = set()
+    head, *steps = (SectionReader(source, words, index, names) for index in range(len(source.sections)))
+    return Lesson(
+        id=path.stem,
+        minutes=head.value("minutes", lambda text: _read_count(text, 240), MINUTES_DEFAULT),
+        is_mystery=head.value("kind", lambda text: _read_word(text, ("lesson", "mystery")), "") == "mystery",
+        options=head.options(),
+        head=head.step(),
+        steps=tuple(reader.step() for reader in steps),
+    )
+
+
+def _name_steps(file: SourceFile) -> None:
+    """Steps without an id are matched by their numbers."""
+    seen: set[str] = set()
+    for number, section in enumerate(file.sections[1:], 1):
+        section.id = section.id or str(number)
+        if section.id in seen:
+            raise LessonError(file.path, section.title.line, translatable("Another step has the id '{id}'.").format(id=section.id))
+        seen.add(section.id)
+
+
+def _check_translation(source: SourceFile, words: SourceFile) -> None:
+    ids = [section.id for section in source.sections]
+    for section in words.sections[1:]:
+        if section.id not in ids:
+            raise LessonError(words.path, section.title.line, str(unknown_word(section.id, ids[1:])))
+    if [section.id for section in words.sections[1:]] != ids[1:]:
+        text = translatable("A translation needs the lesson's steps in their order: {ids}")
+        raise LessonError(words.path, words.sections[0].title.line, text.format(ids=", ".join(ids[1:])))
+    for original, section in zip(source.sections, words.sections, strict=True):
+        if section.blocks:
+            raise LessonError(words.path, section.blocks[0].line, translatable("A translation has only words, and no blocks."))
+        _check_labels(words.path, section)
+        counts = {f"{label}:": (len(original.labelled(label)), len(section.labelled(label))) for label in LABELS}
+        for what, (wanted, found) in {**counts, "- [ ]": (len(original.choices), len(section.choices))}.items():
+            if wanted != found:
+                text = translatable("The lesson has {wanted} of '{what}' here, and the translation has {found}.")
+                raise LessonError(words.path, section.title.line, text.format(wanted=wanted, what=what, found=found))
+        if section.right and section.right != original.right:
+            raise LessonError(words.path, section.choices[0].line, translatable("The lesson marks another choice as the right one."))
+
+
+def _check_labels(path: Path, section: SourceSection) -> None:
+    """A misspelt label would show its hint or its answer as a part of the text."""
+    for passage in section.passages:
+        for paragraph in passage.paragraphs[bool(passage.label) :]:
+            word = _LIKE_A_LABEL.match(paragraph.text)
+            if word and not paragraph.is_item and difflib.get_close_matches(word[1].capitalize(), LABELS, cutoff=0.75):
+                raise LessonError(path, paragraph.line, str(unknown_word(word[1], LABELS)))
+
+
+def _read_count(text: str, most: int) -> int:
+    if not re.fullmatch("[0-9]{1,3}", text) or not 1 <= int(text) <= most:
+        raise ValueError(translatable("Enter a whole number from {low} to {high}.").format(low=1, high=most))
+    return int(text)
+
+
+def _read_word(text: str, valid: Collection[str]) -> str:
+    if text not in valid:
+        raise unknown_word(text, valid)
+    return text
+
+
+def _read_switch(text: str) -> bool:
+    return _read_word(text, ("yes", "no")) == "yes"
+
+
+def _read_setting(text: str) -> tuple[str, str]:
+    name, is_pair, value = (part.strip() for part in text.partition("="))
+    if not is_pair:
+        raise ValueError(translatable("Write this as: {usage}").format(usage="setting: KEY=VALUE"))
+    check_broker_settings({name: value})
+    return name, value
+
+
+class SectionReader:
+    """Reads the head or one step: the orders from the lesson's file, and the words from that or from its translation.
+
+    :param names: what the lesson has remembered before; the section adds to it.
+    """
+
+    def __init__(self, source: SourceFile, words: SourceFile, index: int, names: set[str]) -> None:
+        self._path, self._section = source.path, source.sections[index]
+        self._words_path, self._words = words.path, words.sections[index]
+        self._names = names
+        self._check_parts(is_head=index == 0)
+
+    def _check_parts(self, *, is_head: bool) -> None:
+        section, path = self._section, self._path
+        _check_labels(path, section)
+        for block in section.blocks:
+            with at_line(path, block.line):
+                _read_word(block.language, ("lesson",) if is_head else ("lesson", "sh", "python"))
+        for line, key, value in section.entries:
+            with at_line(path, line):
+                if not value:
+                    raise ValueError(translatable("Write this as: {usage}").format(usage="KEY: VALUE"))
+                if key in (STEP_KEYS if is_head else HEAD_KEYS) and key not in _SHARED_KEYS:
+                    raise self._misplaced(key, is_head=is_head)
+                _read_word(key, HEAD_KEYS if is_head else STEP_KEYS)
+        lines: dict[str, int] = {}
+        for line, part in [*((line, key) for line, key, _ in section.entries), *((one.line, one.label) for one in section.passages)]:
+            with at_line(path, line):
+                if is_head and part in LABELS and part not in _HEAD_LABELS:
+                    raise self._misplaced(part, is_head=True)
+                if part in lines and part and part not in _REPEATED:
+                    raise ValueError(translatable("'{key}:' is given twice.").format(key=part))
+            lines.setdefault(part, line)
+        for part, needed in (*_NEEDS, *([] if "test" in lines else [("Button", "Question")])):
+            if part in lines and needed not in lines:
+                raise LessonError(path, lines[part], translatable("'{key}:' also needs '{other}:'.").format(key=part, other=needed))
+        for part, other in _EXCLUDES:
+            if part in lines and other in lines:
+                raise LessonError(path, lines[part], translatable("'{key}:' does not go with '{other}:'.").format(key=part, other=other))
+        if ("Question" in lines or section.choices) and ("Question" not in lines or len(section.choices) < 2 or len(section.right) != 1):
+            text = translatable("Write 'Question:', then two or more choices with '- [ ]', and the right one with '- [x]'.")
+            raise LessonError(path, lines.get("Question") or section.choices[0].line, text)
+        if sum(key == "unexpected" for _, key, _ in section.entries) != len(section.labelled("Unexpected")):
+            text = translatable("Each 'unexpected:' needs one paragraph that begins with 'Unexpected:'.")
+            raise LessonError(path, lines.get("unexpected") or lines["Unexpected"], text)
+
+    @staticmethod
+    def _misplaced(part: str, *, is_head: bool) -> ValueError:
+        text = translatable("'{key}:' belongs into a step.") if is_head else translatable("'{key}:' belongs before the first step.")
+        return ValueError(text.format(key=part))
+
+    # --- the block ---------------------------------------------------------------------------------------
+
+    def values(self, key: str, read: Callable[[str], T]) -> tuple[T, ...]:
+        """Read each line with this key."""
+        found = []
+        for line, name, text in self._section.entries:
+            if name == key:
+                with at_line(self._path, line):
+                    found.append(read(text))
+        return tuple(found)
+
+    def value(self, key: str, read: Callable[[str], T], default: T) -> T:
+        """Read the line with this key, if there is one."""
+        return next(iter(self.values(key, read)), default)
+
+    def options(self) -> ClusterOptions:
+        """The cluster that the head asks for."""
+        brokers = self.value("brokers", lambda text: _read_count(text, NODES_MAX), 1)
+        is_combined = self.value("combined", _read_switch, False)
+        options = ClusterOptions(
+            brokers=brokers,
+            controllers=self.value("controllers", lambda text: _read_count(text, NODES_MAX), brokers if is_combined else 1),
+            combined=is_combined,
+            port=0,
+            log_dirs=self.value("log-dirs", lambda text: _read_count(text, 4), 1),
+            racks=self.value("racks", lambda text: tuple(text.replace(",", " ").split()), ()),
+            config={**{name: setting_text(value) for name, value in SETTINGS.items()}, **dict(self.values("setting", _read_setting))},
+        )
+        try:
+            options.check()
+            BrokerConfig(options.config)
+        except (HostError, ConfigError) as e:
+            raise LessonError(self._path, self._section.blocks[0].line, str(e)) from None
+        return options
+
+    def step(self) -> LessonStep:
+        """The section, read in the order in which a run remembers names."""
+        prepare = self._orders("prepare")
+        text, hints, question = self._draft(self._words.body), self._passages("Hint"), self._passage("Question")
+        choices, button = tuple(self._draft([choice]) for choice in self._words.choices), self._passage("Button")
+        page, point = self._sight("page", check_page), self._sight("point", check_control)
+        tools, python = self._snippet("sh"), self._snippet("python")
+        do, test = self._orders("do"), self._orders("test")
+        return LessonStep(
+            id=self._section.id,
+            line=self._section.title.line,
+            title=self._title(),
+            text=text,
+            page=page,
+            point=point,
+            prepare=prepare,
+            do=do,
+            test=test,
+            until=self.values("until", self._condition),
+            expect=self.values("expect", self._condition),
+            steady_s=self.value("steady", read_seconds, 0.0),
+            countdown=self.value("countdown", self._countdown, None),
+            surprises=tuple(map(Surprise, self.values("unexpected", self._condition), self._passages("Unexpected"))),
+            has_replay=self.value("replay", _read_switch, False),
+            hints=hints,
+            question=question,
+            choices=choices,
+            right=next(iter(self._section.right), None),
+            button=button,
+            failure=self._passage("Failed"),
+            explanation=self._passage("Then"),
+            tools=tools,
+            python=python,
+        )
+
+    def _orders(self, key: str) -> tuple[LessonOrder, ...]:
+        return self.values(key, lambda text: read_order(text, self._names))
+
+    def _condition(self, text: str) -> Condition:
+        return read_condition(read_words(text, self._names), self._names)
+
+    def _countdown(self, text: str) -> Countdown | None:
+        seconds, has_condition, condition = text.partition(" after ")
+        return Countdown(read_seconds(seconds.strip()), self._condition(condition) if has_condition else None, self._passage("Wait"))
+
+    def _sight(self, key: str, check: Callable[[str], None]) -> tuple[Phrase, ...]:
+        def read(text: str) -> tuple[Phrase, ...]:
+            words = read_words(text, self._names)
+            check(" ".join(word.example for word in words))
+            return tuple(words)
+
+        return self.value(key, read, ())
+
+    def _snippet(self, language: str) -> Phrase | None:
+        parts: list[str | LessonReading] = []
+        for block in self._section.blocks:
+            for line, code in enumerate(block.lines if block.language == language else (), block.line + 1):
+                with at_line(self._path, line):
+                    marked = MarkedText(f"\n{code}" if parts else code, self._names, is_code=True)
+                parts += marked.phrase(marked.text).parts
+        return Phrase(tuple(parts)) if parts else None
+
+    # --- the words ---------------------------------------------------------------------------------------
+
+    def _title(self) -> str:
+        phrases = [phrase for _, phrase in self._draft([self._words.title])[0].spans]
+        if not phrases or not all(phrase.is_fixed for phrase in phrases):
+            text = translatable("A heading needs words, and cannot have readings: it is shown before its step.")
+            raise LessonError(self._words_path, self._words.title.line, text)
+        return "".join(map(str, phrases))
+
+    def _passages(self, label: str) -> tuple[Draft, ...]:
+        return tuple(self._draft(passage.paragraphs) for passage in self._words.labelled(label))
+
+    def _passage(self, label: str) -> Draft:
+        return next(iter(self._passages(label)), ())
+
+    def _draft(self, paragraphs: Sequence[SourceText]) -> Draft:
+        drafts = []
+        for paragraph in paragraphs:
+            with at_line(self._words_path, paragraph.line):
+                marked = MarkedText(paragraph.text, self._names)
+                spans = list(read_spans(marked.text))
+                for span in spans:
+                    _check_link(span.link)
+            drafts.append(DraftParagraph(tuple((span, marked.phrase(span.text)) for span in spans), paragraph.is_item))
+        return tuple(drafts)
+
+
+def _check_link(link: str) -> None:
+    scheme, _, target = link.partition(":")
+    if scheme == "lesson":
+        _read_word(target, COURSE_IDS)
+    elif link and scheme != "term":
+        raise ValueError(translatable("A link leads to term:ID or lesson:ID. Write any other address as text."))

@@ -1,0 +1,173 @@
+"""Readings such as ``leader orders-0``, and texts that have them in braces.
+
+A value is put into a word or a span after the line was split and its Markdown was read. So no value can become an order or markup.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities import QUANTITIES, Value
+
+NEW: Final = "new"
+NONE: Final = "none"
+STAND_IN: Final = "1"
+"""Takes the place of a reading while a file is checked."""
+_BRACES: Final = re.compile(r"(?<![{$])\{([a-z](?:[^{}]|\{[a-z][\w-]*\})*)\}")
+"""The templates of records, ``{{seq}}``, and the shell's ``${name}`` are no readings."""
+_MARK: Final = re.compile("\ue000([0-9]+)\ue001")
+_NUMBER: Final = re.compile(r"-?[0-9]{1,19}(\.[0-9]{1,9})?")
+
+Names = Collection[str]
+"""What the lesson has remembered up to a line."""
+
+
+class Situation(NamedTuple):
+    """What readings are taken from."""
+
+    now: Facts
+    since: Facts
+    """Where ``new`` counts from."""
+    remembered: Mapping[str, Value]
+    missing: list[str] | None = None
+    """Collects the readings in braces that have no value."""
+
+
+def as_number(value: Value) -> int | float | None:
+    """A number, also one that is given as text, such as a setting."""
+    if isinstance(value, str) and (match := _NUMBER.fullmatch(value)):
+        return float(value) if match[1] else int(value)
+    return value if isinstance(value, int | float) else None
+
+
+def as_text(value: Value) -> str:
+    """A value as texts and orders have it."""
+    if isinstance(value, tuple):
+        return ",".join(map(str, value))
+    return NONE if value is None else f"{value:.1f}".removesuffix(".0") if isinstance(value, float) else str(value)
+
+
+@dataclass(frozen=True, slots=True)
+class LessonReading:
+    """A quantity with its arguments, or a remembered name."""
+
+    name: str
+    arguments: tuple[Phrase, ...] = ()
+    is_new: bool = False
+
+    def take(self, situation: Situation) -> Value:
+        """The present value, or with ``new`` its growth."""
+        quantity = QUANTITIES.get(self.name)
+        if quantity is None:
+            return situation.remembered.get(self.name)
+        try:
+            arguments = quantity.read_arguments([argument.fill(situation) for argument in self.arguments])
+            value = quantity.measure(situation.now, *arguments)
+        except ValueError:
+            # An argument in braces has no value, such as the leader of an offline partition.
+            return None
+        if not self.is_new:
+            return value
+        number = as_number(value)
+        return None if number is None else number - (as_number(quantity.measure(situation.since, *arguments)) or 0)
+
+    def __str__(self) -> str:
+        return " ".join([*([NEW] if self.is_new else []), self.name, *map(str, self.arguments)])
+
+
+@dataclass(frozen=True, slots=True)
+class Phrase:
+    """A word or a text with readings in it."""
+
+    parts: tuple[str | LessonReading, ...] = ()
+
+    @property
+    def is_fixed(self) -> bool:
+        """Whether it has no readings."""
+        return all(isinstance(part, str) for part in self.parts)
+
+    @property
+    def example(self) -> str:
+        """The text with a stand-in for each reading."""
+        return "".join(part if isinstance(part, str) else STAND_IN for part in self.parts)
+
+    def fill(self, situation: Situation, separator: str = ",") -> str:
+        """The text with the values of its readings, and this separator in their lists."""
+        texts = []
+        for part in self.parts:
+            value = part if isinstance(part, str) else part.take(situation)
+            if value is None and situation.missing is not None:
+                situation.missing.append(str(part))
+            texts.append(separator.join(map(str, value)) if isinstance(value, tuple) else as_text(value))
+        return "".join(texts)
+
+    def __str__(self) -> str:
+        return "".join(part if isinstance(part, str) else f"{{{part}}}" for part in self.parts)
+
+
+class MarkedText:
+    """A text whose readings are replaced by marks, which pass unchanged through splitting and Markdown.
+
+    :param is_code: braces that begin with no known name belong to the code.
+    :raises ValueError: for a mistake in a reading.
+    """
+
+    def __init__(self, text: str, names: Names, *, is_code: bool = False) -> None:
+        self._readings: list[LessonReading] = []
+
+        def mark(match: re.Match[str]) -> str:
+            first = match[1].split()[0]
+            if is_code and first != NEW and first not in QUANTITIES and first not in names:
+                return match[0]
+            self._readings.append(read_reading(read_words(match[1], names), names))
+            return f"\ue000{len(self._readings) - 1}\ue001"
+
+        self.text: Final = _BRACES.sub(mark, text)
+
+    def phrase(self, piece: str) -> Phrase:
+        """A piece of :attr:`text` with its readings."""
+        return Phrase(tuple(self._readings[int(part)] if at % 2 else part for at, part in enumerate(_MARK.split(piece)) if part))
+
+
+def read_words(text: str, names: Names, *, has_quotes: bool = False) -> list[Phrase]:
+    """Split a line into words.
+
+    :param has_quotes: quotation marks keep words together, as in a shell.
+    :raises ValueError: for a mistake in a reading, or an open quotation mark.
+    """
+    marked = MarkedText(text, names)
+    try:
+        words = shlex.split(marked.text) if has_quotes else marked.text.split()
+    except ValueError:
+        raise ValueError(translatable("A closing quotation mark is missing.")) from None
+    return [marked.phrase(word) for word in words]
+
+
+def read_reading(words: Sequence[Phrase], names: Names) -> LessonReading:
+    """Read ``[new] QUANTITY ARGUMENTS``, a remembered name, or one reading in braces.
+
+    :raises ValueError: with the nearest valid word, or the usage.
+    """
+    if len(words) == 1 and len(words[0].parts) == 1 and isinstance(words[0].parts[0], LessonReading):
+        return words[0].parts[0]
+    is_new = bool(words) and str(words[0]) == NEW
+    if len(words) <= is_new:
+        raise ValueError(translatable("A quantity is missing, such as: leader orders-0"))
+    name, arguments = str(words[is_new]), tuple(words[is_new + 1 :])
+    may_be_remembered = not is_new and not arguments
+    if may_be_remembered and name in names:
+        return LessonReading(name)
+    if name not in QUANTITIES:
+        raise unknown_word(name, [*QUANTITIES, *(names if may_be_remembered else ())])
+    quantity = QUANTITIES[name]
+    examples = quantity.read_arguments([argument.example for argument in arguments])
+    if quantity.check is not None:
+        quantity.check(*examples)
+    return LessonReading(name, arguments, is_new)

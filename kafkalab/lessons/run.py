@@ -1,0 +1,92 @@
+"""A lesson in a thread of its own, for the window and the terminal."""
+
+from __future__ import annotations
+
+import logging
+import queue
+import threading
+from collections.abc import Callable
+from contextlib import closing, suppress
+from dataclasses import replace
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.lesson import Lesson
+from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonEnded, LessonPlay, first_view
+from kafkalab.lessons.stage import LessonStage
+from kafkalab.lessons.view import LessonView, Phase
+
+_log = logging.getLogger(__name__)
+
+Wish = Callable[[LessonPlay], None]
+
+
+class LessonRun:
+    """Every call returns at once. See :class:`~kafkalab.lessons.play.LessonPlay` for what each does.
+
+    :param on_change: gets each new view, in the run's thread, until :meth:`close`.
+    """
+
+    def __init__(self, lesson: Lesson, stage: LessonStage, on_change: Callable[[LessonView], None]) -> None:
+        self.view = first_view(lesson)
+        self._lesson = lesson
+        self._stage = stage
+        self._on_change = on_change
+        self._ending = threading.Event()
+        self._wishes: queue.SimpleQueue[tuple[int, Wish]] = queue.SimpleQueue()
+        self._thread = threading.Thread(target=self._work, name="kafkalab-lesson", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def answer(self, choice: int) -> None:
+        self._wish(lambda play: play.answer(choice))
+
+    def do_it(self) -> None:
+        self._wish(LessonPlay.do_it)
+
+    def test(self) -> None:
+        self._wish(LessonPlay.test)
+
+    def next(self) -> None:
+        self._wish(LessonPlay.next)
+
+    def close(self) -> None:
+        """End the run. An order that is being carried out ends when the stage is closed."""
+        self._ending.set()
+
+    def join(self, timeout_s: float | None = None) -> None:
+        """Wait until the thread has ended."""
+        if self._thread.is_alive():
+            self._thread.join(timeout_s)
+
+    def _wish(self, wish: Wish) -> None:
+        # A double click must not give the orders twice.
+        if not self.view.is_busy and self._wishes.empty():
+            self._wishes.put((self.view.index, wish))
+
+    def _work(self) -> None:
+        try:
+            with closing(LessonPlay(self._lesson, self._stage, self._take, self._ending)) as play:
+                play.set_up()
+                while play.view.phase is not Phase.FINISHED and not self._ending.is_set():
+                    play.poll()
+                    with suppress(queue.Empty):
+                        index, wish = self._wishes.get(timeout=LOOK_INTERVAL_S)
+                        if index == play.view.index:
+                            wish(play)
+        except LessonEnded:
+            pass
+        except HostError as e:
+            self._break(str(e))
+        except Exception:
+            _log.exception("the lesson %s has failed", self._lesson.id)
+            self._break(translatable("KafkaLab has failed in this lesson. Its log has the details."))
+
+    def _break(self, problem: str) -> None:
+        self._take(replace(self.view, phase=Phase.BROKEN, is_busy=False, problem=problem))
+
+    def _take(self, view: LessonView) -> None:
+        self.view = view
+        if not self._ending.is_set():
+            self._on_change(view)

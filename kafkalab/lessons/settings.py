@@ -1,0 +1,58 @@
+"""Which settings a lesson may give to its brokers and topics. None of them names a file, an address or foreign code."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+from kafkalab.engine.common.config import BROKER_CONFIGS, TOPIC_CONFIGS, ConfigDefinition, ConfigError, ConfigType
+from kafkalab.engine.common.config.broker_definitions import DYNAMIC_ONLY_CONFIGS
+from kafkalab.engine.common.config.providers import has_variable
+from kafkalab.engine.common.texts import translatable
+from kafkalab.lessons.errors import unknown_word
+
+_OF_BROKERS: Final = {**BROKER_CONFIGS, **DYNAMIC_ONLY_CONFIGS}
+_PLAIN_TYPES: Final = frozenset({ConfigType.BOOLEAN, ConfigType.INT, ConfigType.SHORT, ConfigType.LONG, ConfigType.DOUBLE})
+WITH_WORDS: Final = (
+    "compression.type",
+    "group.consumer.assignors",
+    "group.consumer.migration.policy",
+    "group.coordinator.rebalance.protocols",
+    "log.cleanup.policy",
+    "log.message.timestamp.type",
+    "replica.selector.class",
+)
+"""The only allowed settings of brokers that are neither numbers nor switches. Each chooses among what is built in."""
+_OF_THE_HOST: Final = ("broker.id", "node.id")
+
+
+def check_broker_settings(settings: Mapping[str, str | None]) -> None:
+    """:raises ValueError: for an unknown or forbidden setting, or an invalid value."""
+    for name, value in settings.items():
+        definition = _definition(name, _OF_BROKERS)
+        if (definition.type not in _PLAIN_TYPES and name not in WITH_WORDS) or name in _OF_THE_HOST:
+            raise ValueError(translatable("A lesson cannot set {setting}: it could reach beyond its own cluster.").format(setting=name))
+        _check_value(definition, value)
+
+
+def check_topic_settings(settings: Mapping[str, str | None], *, checks_values: bool) -> None:
+    """:raises ValueError: for an unknown setting, or an invalid value."""
+    for name, value in settings.items():
+        _check_value(_definition(name, TOPIC_CONFIGS), value if checks_values else None)
+
+
+def _definition(name: str, known: Mapping[str, ConfigDefinition]) -> ConfigDefinition:
+    if name not in known:
+        raise unknown_word(name, known)
+    return known[name]
+
+
+def _check_value(definition: ConfigDefinition, value: str | None) -> None:
+    if value is None:
+        return
+    if has_variable(value):
+        raise ValueError(translatable("The settings of a lesson have no variables."))
+    try:
+        definition.parse(value)
+    except ConfigError as e:
+        raise ValueError(str(e)) from None

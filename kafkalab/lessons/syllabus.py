@@ -1,0 +1,18 @@
+"""The order of the course."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final
+
+COURSE: Final[Mapping[str, tuple[str, ...]]] = {
+    "records": ("first-record", "bootstrap"),
+    "producers": ("keys", "no-keys", "batches", "full-buffer"),
+    "consumers": ("offsets", "groups", "rebalance", "fetching"),
+    "storage": ("segments", "retention", "compaction"),
+    "failure": ("replicas", "failover", "lose-a-record", "write-twice", "exactly-once"),
+    "controllers": ("start-order", "quorum"),
+}
+"""The lessons of each part, in order. The mysteries follow by their names."""
+COURSE_IDS: Final = tuple(lesson_id for ids in COURSE.values() for lesson_id in ids)
+MINUTES_DEFAULT: Final = 5

@@ -1,0 +1,67 @@
+"""The texts of a lesson as paragraphs of spans. A span is plain text, whatever the file or the cluster has put into it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple
+
+from kafkalab.engine.common.texts import translatable
+
+if TYPE_CHECKING:
+    from markdown_it import MarkdownIt
+
+SpanStyle = Literal["", "code", "strong", "emphasis"]
+_OPENED_STYLES: Final[dict[str, SpanStyle]] = {"strong_open": "strong", "em_open": "emphasis"}
+
+
+class TextSpan(NamedTuple):
+    """Words of one style."""
+
+    text: str
+    style: SpanStyle = ""
+    link: str = ""
+    """``term:ID`` or ``lesson:ID``."""
+
+
+class Paragraph(NamedTuple):
+    """A paragraph, or an item of a list."""
+
+    spans: tuple[TextSpan, ...]
+    is_item: bool = False
+
+
+Text = tuple[Paragraph, ...]
+
+
+def plain(text: Text) -> str:
+    """A text without styles, with a line for each paragraph."""
+    return "\n".join(("- " if paragraph.is_item else "") + "".join(span.text for span in paragraph.spans) for paragraph in text)
+
+
+@cache
+def _markdown() -> MarkdownIt:
+    from markdown_it import MarkdownIt
+
+    # Without the rules for HTML and entities, these stay text.
+    return MarkdownIt("zero").enable(["backticks", "emphasis", "escape", "image", "link"])
+
+
+def read_spans(markdown: str) -> Iterator[TextSpan]:
+    """The spans of one paragraph.
+
+    :raises ValueError: for an image.
+    """
+    styles: list[SpanStyle] = [""]
+    link = ""
+    for token in _markdown().parseInline(markdown)[0].children or ():
+        if token.type == "image":
+            raise ValueError(translatable("A lesson shows no images."))
+        if token.type in _OPENED_STYLES:
+            styles.append(_OPENED_STYLES[token.type])
+        elif token.type in ("strong_close", "em_close"):
+            styles.pop()
+        elif token.type in ("link_open", "link_close"):
+            link = str(token.attrs.get("href", ""))
+        elif token.content:
+            yield TextSpan(token.content, "code" if token.type == "code_inline" else styles[-1], link)

@@ -1,0 +1,67 @@
+"""Lessons for tests: the manual's example, and a stage whose state a test sets by hand."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Final, cast
+
+from kafkalab.engine.client.security import ClusterAccess
+from kafkalab.engine.cluster.command import Call
+from kafkalab.engine.cluster.commands import ForwardedCommands
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.snapshot import ClusterSnapshot, NodeFacts, build_snapshot
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.ledger import LedgerKey, LedgerLevel, ProducerCounts
+from kafkalab.engine.telemetry.ring import Cursor, RingUpdate
+from kafkalab.lessons.stage import LessonStage
+from kafkalab.workload.programs.roster import ProgramRoster
+
+MANUAL_PAGE: Final = (Path(__file__).parents[2] / "resources" / "manual" / "writing-lessons.md").read_text(encoding="utf-8")
+EXAMPLE: Final[str] = re.findall(r"````markdown\n(.*?)````", MANUAL_PAGE, re.DOTALL)[0]
+
+
+def lesson_file(folder: Path, text: str, name: str = "my-lesson.md") -> Path:
+    """Write a lesson. ``~~~`` opens and closes a ``lesson`` block."""
+    path = folder / name
+    path.write_text(re.sub(r"~~~\n(.*?)~~~", r"```lesson\n\1```", text, flags=re.DOTALL), encoding="utf-8")
+    return path
+
+
+class PlayedCluster(ForwardedCommands):
+    """Three brokers that only know their states. It carries out ``kill``, ``pause`` and ``restart``."""
+
+    def __init__(self) -> None:
+        self.hub = TelemetryHub()
+        self.access = ClusterAccess("127.0.0.1:1")
+        self.data_dir = Path()
+        self.calls: list[str] = []
+        self._nodes = {
+            node_id: NodeFacts(node_id=node_id, roles=frozenset({"broker"}), state="running", address="", pid=None, failure=None)
+            for node_id in (1, 2, 3)
+        }
+
+    @property
+    def stage(self) -> LessonStage:
+        return LessonStage(cast(Any, self), ProgramRoster(lambda: self.access))
+
+    def carry_out(self, call: Call) -> None:
+        self.calls.append(call.python)
+        node_id = call.values["node_id"]
+        if node_id not in self._nodes:
+            raise HostError(f"There is no node {node_id}.")
+        self._nodes[node_id] = replace(self._nodes[node_id], state={"kill": "killed", "pause": "paused", "restart": "running"}[call.name])
+
+    def count(self, acknowledged: int, lost: int = 0) -> None:
+        """Set the ledger of the topic ``orders``."""
+        self.hub.level(LedgerKey("orders"), LedgerLevel(producers=(ProducerCounts("shop", acknowledged, lost),)))
+
+    def describe(self) -> ClusterSnapshot:
+        return build_snapshot(cluster_id="", bootstrap_servers="127.0.0.1:1", nodes=self._nodes.values(), levels=self.hub.levels())
+
+    def read_requests(self, cursor: Cursor) -> RingUpdate:
+        return self.hub.requests.read(cursor)
+
+    def flush_telemetry(self) -> None:
+        pass

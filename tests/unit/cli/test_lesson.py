@@ -1,0 +1,113 @@
+"""``kafkalab lesson``. The tests with real clusters are thorough ones."""
+
+import os
+import re
+import subprocess
+import sys
+from contextlib import suppress
+
+import psutil
+import pytest
+from typer.testing import CliRunner
+
+from kafkalab.cli import commands
+from kafkalab.lessons import progress
+from kafkalab.lessons.catalogue import course
+from tests.support.lessons import EXAMPLE, lesson_file
+from tests.support.waiting import WAIT_S, wait_for
+
+
+def lesson(*words):
+    return CliRunner().invoke(commands, ["lesson", *map(str, words)])
+
+
+def test_a_folder_is_listed_with_the_progress(tmp_path, monkeypatch):
+    monkeypatch.setattr(progress, "default_path", lambda: tmp_path / "progress.json")
+    progress.LessonProgress().mark_done(str(lesson_file(tmp_path, EXAMPLE).resolve()))
+    assert lesson(tmp_path).output == "  my-lesson  done   3 min  A broker dies\n"
+
+
+def test_mistakes_are_refused_before_a_cluster_starts(tmp_path):
+    path = lesson_file(tmp_path, EXAMPLE)
+    lesson_file(tmp_path, "# 제목", "my-lesson.ko.md")
+    for words, told in {
+        ("--check", path): "my-lesson.ko.md:1: A translation needs",
+        (tmp_path / "gone.md",): "gone.md: There is no such file.",
+        ("--runs", 2, path): "need --check",
+        (path, path): "Name one lesson",
+        (path, "--language", "../x"): "a code such as en or ko",
+    }.items():
+        result = lesson(*words)
+        assert result.exit_code == 2 and told in result.output
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", [entry.id for entry in course()])
+def test_each_lesson_of_the_course_passes_its_check(name):
+    result = lesson("--check", name)
+    assert result.exit_code == 0, result.output
+
+
+@pytest.mark.thorough
+def test_the_check_passes_the_manuals_example_and_fails_a_wrong_one(tmp_path):
+    lesson_file(tmp_path, EXAMPLE)
+    lesson_file(tmp_path, EXAMPLE.replace("lost orders = 0", "lost orders > 0"), "wrong.md")
+    result = lesson("--check", tmp_path, "--jobs", 2)
+    assert result.exit_code == 1 and "1 of 2 runs passed." in result.output
+    assert re.search(r"wrong .* FAILED: step kill \(line \d+\): what it expects has not happened", result.output)
+
+
+@pytest.fixture
+def terminal(tmp_path):
+    """The manual's example with a consumer, in a process whose temporary files are in ``tmp_path / "temporary"``."""
+    (tmp_path / "temporary").mkdir()
+    path = lesson_file(tmp_path, EXAMPLE.replace("prepare: remember", "prepare: start-consumer reader orders\nprepare: remember"))
+    # The progress is kept out of the user's own folder on every system.
+    script = "import sys, pathlib; from kafkalab.lessons import progress as p; f = pathlib.Path(sys.argv.pop()); p.default_path = lambda: f"
+    with subprocess.Popen(
+        [sys.executable, "-c", f"{script}; from kafkalab.__main__ import main; main()", "lesson", path, tmp_path / "progress.json"],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        encoding="utf-8",
+        bufsize=1,
+        env={**os.environ, "TMPDIR": str(tmp_path / "temporary"), "PYTHONUTF8": "1"},
+    ) as process:
+        yield process
+        process.kill()
+
+
+def read_until(process, beginning):
+    return next(line.strip() for line in process.stdout if line.startswith(beginning))
+
+
+@pytest.mark.thorough
+def test_a_lesson_is_done_from_a_terminal_with_kafkas_tools(terminal, tmp_path):
+    address = read_until(terminal, "The lesson's cluster is at").split()[-1]
+    read_until(terminal, "Step 1 of 3")
+    producer = [sys.executable, "-m", "kafkalab", "console-producer", "--bootstrap-server", address, "--topic", "orders"]
+    subprocess.run(producer, input="a\nb\nc\n", text=True, check=True, timeout=WAIT_S)
+    old = re.findall(r"\d", read_until(terminal, "Broker"))[0]
+    terminal.stdin.write("kil 1\n1\n")
+    assert "'kill'" in read_until(terminal, "'kil' is not known")
+    assert read_until(terminal, "The right answer is").endswith("Another broker serves them")
+    terminal.stdin.write(f"\nrestart {old}\n")
+    read_until(terminal, "You have finished")
+    assert terminal.wait(WAIT_S) == 0
+    assert progress.LessonProgress(tmp_path / "progress.json").done and not os.listdir(tmp_path / "temporary")
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("end", ["kill", "terminate", "close the input"])
+def test_ending_in_the_middle_leaves_no_process_and_no_folder(terminal, tmp_path, end):
+    read_until(terminal, "Step 1 of 3")
+    children = psutil.Process(terminal.pid).children(recursive=True)
+    assert len(children) >= 2 and os.listdir(tmp_path / "temporary")
+    getattr(terminal, end, terminal.stdin.close)()
+
+    def is_alive(child):
+        with suppress(psutil.NoSuchProcess):
+            return child.status() != psutil.STATUS_ZOMBIE
+        return False
+
+    wait_for(lambda: not any(map(is_alive, children)), "the cluster and the consumer have ended")
+    assert os.listdir(tmp_path / "temporary") == [] and not (tmp_path / "progress.json").exists()

@@ -1,0 +1,276 @@
+"""The state machine and the check, on a cluster whose state the test sets."""
+
+import queue
+import threading
+from types import SimpleNamespace
+
+import pytest
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.telemetry.events import LogTruncated
+from kafkalab.lessons import check, facts
+from kafkalab.lessons import play as playing
+from kafkalab.lessons.conditions import read_condition
+from kafkalab.lessons.play import LessonPlay
+from kafkalab.lessons.reader import read_lesson
+from kafkalab.lessons.readings import read_words
+from kafkalab.lessons.run import LessonRun
+from kafkalab.lessons.text import TextSpan, plain
+from kafkalab.lessons.view import Phase
+from kafkalab.scenarios.stage import Violated
+from tests.support.lessons import PlayedCluster, lesson_file
+from tests.support.waiting import WAIT_S
+
+KILL = "## Kill\n~~~\ndo: kill 1\nuntil: state 1 = killed\n~~~\n"
+PREDICTION = """## Predict
+~~~
+do: kill 1
+until: state 1 = killed
+expect: running-nodes = 2
+countdown: 3
+replay: yes
+~~~
+Question: How many of {running-nodes} are left?
+- [x] Two
+- [ ] None
+
+Button: Kill
+Wait: for the end
+Then: {running-nodes} are left.
+"""
+TASK = """## Task
+~~~
+do: restart 1
+test: pause 2
+until: state 1 = running and new lost orders = 0
+~~~
+Button: Try
+Failed: Broker 1 is {state 1}.
+"""
+
+
+class PlayedTime(threading.Event):
+    """Time passes only by waiting."""
+
+    now_s = 0.0
+
+    def wait(self, timeout=None):
+        self.now_s += max(timeout, 1.0)
+        return False
+
+
+@pytest.fixture
+def cluster():
+    return PlayedCluster()
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    clock = PlayedTime()
+    for module in (facts, playing, check):
+        monkeypatch.setattr(module, "time", SimpleNamespace(monotonic=lambda: clock.now_s, time=lambda: clock.now_s))
+    return clock
+
+
+@pytest.fixture
+def begin(tmp_path, cluster, clock):
+    def begin(steps, head=""):
+        play = LessonPlay(read_lesson(lesson_file(tmp_path, f"# Title\n{head}\n{steps}")), cluster.stage, lambda _: None, clock)
+        play.set_up()
+        return play
+
+    return begin
+
+
+@pytest.mark.parametrize(
+    ("condition", "holds"),
+    [
+        ("running-nodes = 2", True),
+        ("running-nodes > 10", False),
+        ("running-nodes < {acknowledged orders}", True),
+        ("state 1 = killed and state 2 = killed", False),
+        ("state 2 = killed and state 3 = killed or state 1 = killed", True),
+        ("leader orders-0 = none", True),
+        ("leader orders-0 < 1 or leader orders-0 >= 1 or isr orders-0 lacks 1", False),
+        ("state {leader orders-0} = none", True),
+        ("acknowledged orders = 12 and new acknowledged orders = 2 and acknowledged orders other = 0", True),
+        ("new events LogTruncated topic=ord* = 1 and events LogTruncated = 2 and events LogTruncated topic=other = 0", True),
+    ],
+)
+def test_conditions(begin, cluster, condition, holds):
+    truncated = LogTruncated(at_ms=0, node_id=1, topic="orders", partition=0, from_offset=2, to_offset=1, cause="")
+    cluster.count(10)
+    play = begin(KILL + "## Wait\n~~~\ndo: kill 2\nuntil: state 2 = killed\n~~~")
+    cluster.hub.emit(truncated)
+    cluster.kill(1)
+    play.poll()
+    play.poll()
+    cluster.count(12)
+    cluster.hub.emit(truncated)
+    play.poll()
+    assert read_condition(read_words(condition, ()), ()).holds(play.situation) is holds
+
+
+def test_a_step_ends_by_the_state_and_not_by_the_button(begin, cluster):
+    play = begin(KILL + "## End\nThat is all.")
+    play.next()
+    play.poll()
+    assert (play.view.index, play.view.step.is_done, play.view.step.python) == (0, False, "lab.kill(1)")
+    cluster.kill(1)
+    play.poll()
+    play.poll()
+    assert (play.view.index, play.view.steps[0].is_done, play.view.step.can_go_on) == (1, True, True)
+    play.next()
+    assert play.view.phase is Phase.FINISHED
+
+
+def test_a_prediction_is_explained_with_the_numbers_of_its_end(begin, cluster, clock):
+    play = begin(PREDICTION)
+    play.do_it()
+    assert (play.view.phase, cluster.calls, play.view.step.right, play.view.step.wait) == (Phase.ASKING, [], None, "")
+    clock.wait(5)
+    play.answer(1)
+    assert (play.view.step.wait, play.view.step.wait_ends_ms) == ("for the end", 8_000)
+    clock.wait(2)
+    play.poll()
+    cluster.kill(2)
+    play.poll()
+    step = play.view.step
+    assert (play.view.phase, step.chosen, step.right, step.wait, step.replay) == (Phase.EXPLAINING, 1, 0, "", (5_000, 7_000))
+    assert (plain(step.question), plain(step.explanation)) == ("How many of 3 are left?", "2 are left.")
+
+
+def test_no_answer_is_right_in_a_run_that_went_otherwise(begin, cluster):
+    play = begin(PREDICTION)
+    cluster.kill(2)
+    play.answer(0)
+    play.poll()
+    assert (play.view.step.is_done, play.view.step.right) == (True, None)
+
+
+def test_a_waiting_step_counts_from_the_deed_before(begin, cluster):
+    play = begin(KILL + "Then: Read this slowly.\n## Wait\n~~~\nuntil: new lost orders > 0\n~~~")
+    play.do_it()
+    play.poll()
+    cluster.count(5, lost=5)
+    play.next()
+    play.poll()
+    assert play.view.steps[1].is_done
+
+
+def test_a_task_is_judged_by_each_trial_alone(begin, cluster):
+    play = begin(TASK, "~~~\nprepare: kill 1\n~~~")
+    play.test()
+    assert plain(play.view.step.failure) == "Broker 1 is killed."
+    cluster.count(5, lost=5)
+    play.do_it()
+    play.poll()
+    assert not play.view.step.is_done
+    play.test()
+    assert (play.view.step.is_done, play.view.step.failure) == (True, ())
+
+
+def test_a_steady_condition_needs_its_time_without_a_break(begin, cluster, clock):
+    play = begin("## Mend\n~~~\ndo: restart 1\nsteady: 3\nuntil: state 1 = running and new acknowledged orders >= 6\n~~~\nThen: Mended.")
+    done = []
+    for second, count in enumerate([0, 2, 4, 6, 8, 9, 10, 11, 12, 14, 18]):
+        (cluster.kill if second == 2 else cluster.restart)(1)
+        cluster.count(count)
+        play.poll()
+        done.append(play.view.step.is_done)
+        clock.wait(1)
+    assert done == [False] * 10 + [True]
+
+
+@pytest.mark.parametrize(("kind", "is_done"), [("lesson", True), ("mystery", False)])
+def test_an_unexpected_state_is_told_and_holds_back_a_mystery(begin, cluster, kind, is_done):
+    play = begin(KILL, f"~~~\nkind: {kind}\nunexpected: state 2 != running\n~~~\nUnexpected: Broker 2 is {{state 2}}.")
+    cluster.pause(2)
+    play.poll()
+    assert plain(play.view.surprise) == "Broker 2 is paused."
+    play.do_it()
+    play.poll()
+    assert play.view.step.is_done is is_done
+
+
+def test_orders_go_on_after_a_failure_except_in_the_set_up(begin, cluster):
+    play = begin(KILL.replace("do:", "prepare: try kill 8\ndo: wait state 3 = paused at-most 2\ndo: kill 9\ndo:"))
+    play.do_it()
+    assert (play.view.problem, cluster.calls) == ("kill 9: There is no node 9.", ["lab.kill(8)", "lab.kill(9)", "lab.kill(1)"])
+    with pytest.raises(HostError, match=r"within 60 s: state 3 = paused \(state 3: running\)"):
+        begin(KILL, "~~~\nprepare: wait state 3 = paused\n~~~")
+
+
+def test_text_stays_text(begin):
+    (paragraph,) = begin('## Read\n<img src="a.png"> &amp; \x1b **{state 1}** [`ISR`](term:isr) {"a": 1} {{seq}}').view.step.text
+    assert paragraph.spans == (
+        TextSpan('<img src="a.png"> &amp; \ufffd '),
+        TextSpan("running", "strong"),
+        TextSpan(" "),
+        TextSpan("ISR", "code", "term:isr"),
+        TextSpan(' {"a": 1} {{seq}}'),
+    )
+
+
+def test_the_tools_of_a_deed_are_derived_unless_they_are_written(begin):
+    step = "## Create\n~~~\ndo: create-topic a.b 2 retention.ms=5\ndo: kill 1\nuntil: partitions a.b = 2\n~~~\n"
+    view = begin(step + '```python\nprint({"at": "{bootstrap}"}, f"{other}")\n```').view.step
+    assert view.tools.replace('"', "").splitlines() == [
+        "kafka-topics --create --topic a.b --partitions 2 --config retention.ms=5 --bootstrap-server 127.0.0.1:1",
+        "# KafkaLab's order: kill 1",
+    ]
+    assert view.python == 'print({"at": "127.0.0.1:1"}, f"{other}")'
+
+
+def test_the_check_passes_a_sound_lesson(tmp_path, cluster, clock):
+    views = []
+    check.prove(read_lesson(lesson_file(tmp_path, f"# Title\n{PREDICTION}{TASK}## End\nThen: Bye.")), cluster.stage, views.append, clock)
+    assert views[-1].phase is Phase.FINISHED
+    assert cluster.calls == ["lab.kill(1)", "lab.pause(2)", "lab.restart(1)", "lab.pause(2)"]
+
+
+@pytest.mark.parametrize(
+    ("steps", "told"),
+    [
+        (KILL.replace("1 = killed", "2 = running"), "step 1 (line 2): it is done before its deed: state 2 = running (state 2: running)"),
+        (KILL.replace("until: state 1 = killed", "steady: 5\nuntil: state 2 = running"), "done before its deed"),
+        (KILL.replace("kill 1", "pause 1"), "not done after its deed: state 1 = killed (state 1: paused)"),
+        (KILL.replace("do:", "do: kill 9\ndo:"), "an order has failed: kill 9"),
+        (KILL + "## Wait\n~~~\nuntil: state 2 = running\n~~~", "step 2 (line 7): what it waits for was there before"),
+        (KILL + "Then: {leader orders-0} leads.", "shows 'none' for {leader orders-0}"),
+        (KILL.replace("do:", "unexpected: running-nodes < 3\ndo:") + "Unexpected: Oh.", "unexpected state holds at its end"),
+        (PREDICTION.replace("nodes = 2", "nodes = 0"), "what it expects has not happened: running-nodes = 0 (running-nodes: 2)"),
+        (TASK, "the trial is passed without the solution"),
+        (KILL + TASK.replace("restart 1", "restart 3"), "not done after its deed"),
+        ("~~~\nprepare: kill 9\n~~~\n" + KILL, "set-up: kill 9"),
+    ],
+    ids=lambda value: "" if "\n" in value else value,
+)
+def test_the_check_finds_an_unsound_lesson(tmp_path, cluster, clock, steps, told):
+    with pytest.raises(Violated) as violation:
+        check.prove(read_lesson(lesson_file(tmp_path, f"# Title\n{steps}")), cluster.stage, lambda _: None, clock)
+    assert told in str(violation.value)
+
+
+@pytest.mark.parametrize(("head", "last"), [("", Phase.FINISHED), ("~~~\nprepare: kill 9\n~~~\n", Phase.BROKEN)])
+def test_a_run_in_its_thread_ends_by_itself(tmp_path, cluster, head, last):
+    views = queue.SimpleQueue()
+    run = LessonRun(read_lesson(lesson_file(tmp_path, f"# Title\n{head}{KILL}")), cluster.stage, views.put)
+    run.do_it()
+    run.do_it()
+    run.start()
+    while views.get(timeout=WAIT_S).phase is not last:
+        pass
+    run.join()
+    assert len(cluster.calls) == 1
+
+
+def test_a_run_is_closed_while_it_waits(tmp_path, cluster):
+    text = f"# Title\n~~~\nprepare: wait state 1 = killed at-most 600\ncountdown: 9\n~~~\nWait: for ever\n{KILL}"
+    views = queue.SimpleQueue()
+    run = LessonRun(read_lesson(lesson_file(tmp_path, text)), cluster.stage, views.put)
+    run.start()
+    assert views.get(timeout=WAIT_S).step.wait == "for ever"
+    run.close()
+    run.join()
+    assert views.empty()

@@ -1,0 +1,192 @@
+"""A lesson's file is read as its author has meant it, or refused with the line of the mistake."""
+
+import codecs
+import re
+import sys
+
+import pytest
+
+from kafkalab.engine.cluster.commands import COMMANDS
+from kafkalab.lessons.catalogue import course, find_lesson, lessons_in
+from kafkalab.lessons.errors import LessonError
+from kafkalab.lessons.outline import LABELS
+from kafkalab.lessons.quantities import QUANTITIES
+from kafkalab.lessons.reader import HEAD_KEYS, STEP_KEYS, read_lesson
+from kafkalab.lessons.settings import WITH_WORDS
+from kafkalab.lessons.sights import CONTROLS, PAGES
+from kafkalab.workload.orders import CLIENT_ORDERS
+from tests.support.lessons import EXAMPLE, MANUAL_PAGE, lesson_file
+
+KOREAN = "# 브로커\n\n소개\n\n## 쓰기 {#write}\n\nHint: 힌트\n\n## 종료 {#kill}\n\nQuestion: {old}?\n\n- [ ] 가\n- [x] 나\n\nButton: 확인\n\nWait: 세션\n\nThen: 끝\n\n## 과제 {#task}\n"  # noqa: E501
+
+
+def test_the_manuals_example_is_read(tmp_path):
+    lesson = read_lesson(lesson_file(tmp_path, EXAMPLE))
+    assert (lesson.id, lesson.title, lesson.minutes, lesson.options.brokers) == ("my-lesson", "A broker dies", 3, 3)
+    assert (lesson.options.port, lesson.options.data_dir) == (0, None)
+    assert [(step.id, step.right) for step in lesson.steps] == [("write", None), ("kill", 1), ("task", None)]
+    assert " ".join(map(str, lesson.steps[0].do[0].words)) == "write orders order {{seq}} count=3"
+
+
+@pytest.mark.parametrize(
+    ("mark", "encoding"),
+    [(codecs.BOM_UTF8, "utf-8"), (codecs.BOM_UTF16_LE, "utf-16-le"), (codecs.BOM_UTF16_BE, "utf-16-be"), (b"", "utf-16-le")],
+)
+def test_files_of_windows_editors_are_the_same_lesson(tmp_path, mark, encoding):
+    path = lesson_file(tmp_path, EXAMPLE)
+    plain = read_lesson(path)
+    path.write_bytes(mark + EXAMPLE.replace("\n", "\r\n").encode(encoding))
+    assert read_lesson(path) == plain
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "told"),
+    [
+        ("# A broker dies", "A broker dies", "begins with its title"),
+        ("## Your turn", "### Your turn", "a heading with ## for each step"),
+        ("## Your turn {#task}", "## Your turn {#kill}", "Another step has the id 'kill'"),
+        ("## Your turn", "## Restart {old}", "cannot have readings"),
+        ("brokers: 3", "brokres: 3", "nearest valid word is 'brokers'"),
+        ("brokers: 3", "brokers: 300", "from 1 to 9"),
+        ("brokers: 3", "brokers 3", "KEY: VALUE"),
+        ("brokers: 3", "minutes: 3", "'minutes:' is given twice"),
+        ("brokers: 3", "until: running-nodes = 3", "belongs into a step"),
+        ("brokers: 3", "setting: num.partition=3", "'num.partitions'"),
+        ("brokers: 3", "setting: num.partitions=many", "Invalid value many"),
+        ("page: log orders", "page: logs orders", "log"),
+        ("do: kill {old}", "do: kil {old}", "'kill'"),
+        ("do: kill {old}", "do: kill {olt}", "'old'"),
+        ("do: kill {old}", "do: kill", "Usage: kill NODE"),
+        ("do: kill {old}", "do: write orders 'a", "quotation mark"),
+        ("do: kill {old}", "do: alter-topic orders retention.m=1", "'retention.ms'"),
+        ("remember old =", "remember leader =", "a word of the vocabulary"),
+        ("until: isr-size orders-0 = 3", "until: isr-sise orders-0 = 3", "'isr-size'"),
+        ("until: isr-size orders-0 = 3", "until: isr-size orders = 3", "isr-size PARTITION"),
+        ("until: isr-size orders-0 = 3", "until: isr-size orders-0=3", "spaces around the sign"),
+        ("until: isr-size orders-0 = 3", "until: isr-size orders-0 = 3 and", "spaces around the sign"),
+        ("until: isr-size orders-0 = 3", "until: isr-size orders-0 > three", "not a number"),
+        ("until: isr-size orders-0 = 3", "until: leader orders-0 = old", "in braces: {old}"),
+        ("until: isr-size orders-0 = 3", "until: state 1 = runing", "'running'"),
+        ("until: isr-size orders-0 = 3", "until: events LogTruncate > 0", "'LogTruncated'"),
+        ("until: isr-size orders-0 = 3", "until: events LogTruncated topik=a > 0", "'topic'"),
+        ("until: isr-size orders-0 = 3", "until: requests api:Produse > 0", "Produce"),
+        ("countdown: 2", "countdown: soon", "number of seconds"),
+        ("Hint: Press", "Hnit: Press", "'Hint'"),
+        ("Hint: Press", "Failed: Press", "also needs 'test:'"),
+        ("has all {log-end orders}", "has all {logend orders}", "'log-end'"),
+        ("(term:partition)", "(https://example.invalid/)", "term:ID or lesson:ID"),
+        ("[partition](term:partition)", "![partition](../picture.png)", "no images"),
+    ],
+)
+def test_a_mistake_is_refused_with_its_line(tmp_path, right, wrong, told):
+    path = lesson_file(tmp_path, EXAMPLE.replace(right, wrong))
+    with pytest.raises(LessonError) as refusal:
+        read_lesson(path)
+    line = EXAMPLE[: EXAMPLE.index(right)].count("\n") + 1
+    assert str(refusal.value).startswith(f"{path}:{line}: ") and told in refusal.value.reason
+
+
+@pytest.mark.parametrize(
+    ("content", "told"),
+    [
+        (b"", ":1: A lesson begins"),
+        (b"# Title\n", ":1: A lesson needs a step"),
+        (b"# Title\n## Step\n```lesson\ndo: heal\n", ":3: This block is not closed"),
+        (b"# Title\n## Step\n```lesson\ndo: heal\n```", ":4: 'do:' also needs 'until:'"),
+        (b"# Title\n## Step\n- [x] Alone", ":3: Write 'Question:'"),
+        ("# Title\n\n한글".encode("cp949"), ":3: This line is neither UTF-8 nor UTF-16"),
+        (b"#" * 300_000, ": A lesson can have at most 256 KiB"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_a_file_that_is_no_lesson_is_refused(tmp_path, content, told):
+    (tmp_path / "a.md").write_bytes(content)
+    with pytest.raises(LessonError, match=re.escape(f"a.md{told}")):
+        read_lesson(tmp_path / "a.md")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "setting: log.dirs=elsewhere",
+        "setting: metadata.log.dir=elsewhere",
+        "setting: listeners=PLAINTEXT://127.0.0.1:1",
+        "setting: advertised.listeners=PLAINTEXT://127.0.0.1:1",
+        "setting: controller.quorum.voters=1@127.0.0.1:1",
+        "setting: config.providers=file",
+        "setting: listener.name.plaintext.ssl.keystore.location=elsewhere",
+        "setting: replica.selector.class=${file:elsewhere:key}",
+        "prepare: alter-brokers ssl.keystore.location=elsewhere",
+        "prepare: try alter-brokers advertised.listeners=PLAINTEXT://127.0.0.1:1",
+        "prepare: start-producer shop orders bootstrap.servers=127.0.0.1:1",
+        "prepare: start-consumer shop orders plugin.library.paths=elsewhere",
+        "prepare: change-program shop sasl.kerberos.kinit.cmd=elsewhere",
+    ],
+)
+def test_no_setting_reaches_beyond_the_lessons_cluster(tmp_path, line):
+    with pytest.raises(LessonError, match=r"my-lesson.md:3: .*(cannot set|not known|no setting|no variables)"):
+        read_lesson(lesson_file(tmp_path, f"# Title\n~~~\n{line}\n~~~\n## Step"))
+
+
+def test_no_order_takes_a_file_or_an_address():
+    """Lessons get every new command. One with such an argument has to be kept from them."""
+    parameters = {(command.name, one.name) for command in (*COMMANDS.values(), *CLIENT_ORDERS.values()) for one in command.parameters}
+    risky = {pair for pair in parameters if re.search("path|file|folder|address|url|server|host|command", pair[1])}
+    assert risky == {("add_acl", "host"), ("remove_acl", "host")}
+
+
+def test_a_translation_gives_the_words_and_shares_the_orders(tmp_path):
+    path = lesson_file(tmp_path, EXAMPLE)
+    lesson_file(tmp_path, KOREAN, "my-lesson.ko.md")
+    english, korean = read_lesson(path), read_lesson(path, "ko")
+    assert [korean.title, *(step.title for step in korean.steps)] == ["브로커", "쓰기", "종료", "과제"]
+    assert [(step.do, step.until) for step in korean.steps] == [(step.do, step.until) for step in english.steps]
+    assert read_lesson(path, "de") == english
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "told"),
+    [
+        ("{#kill}", "{#kil}", ":9: 'kil' is not known here. The nearest valid word is 'kill'"),
+        ("## 과제 {#task}", "", ":1: A translation needs the lesson's steps"),
+        ("Hint: 힌트", "", ":5: The lesson has 1 of 'Hint:' here, and the translation has 0"),
+        ("[ ] 가\n- [x]", "[x] 가\n- [ ]", ":13: The lesson marks another choice"),
+        ("{old}", "{olt}", ":11: 'olt' is not known"),
+        ("소개", "~~~\nbrokers: 1\n~~~", ":3: A translation has only words"),
+    ],
+)
+def test_a_translation_that_does_not_match_is_refused(tmp_path, right, wrong, told):
+    lesson_file(tmp_path, KOREAN.replace(right, wrong), "my-lesson.ko.md")
+    with pytest.raises(LessonError, match=re.escape(f"my-lesson.ko.md{told}")):
+        read_lesson(lesson_file(tmp_path, EXAMPLE), "ko")
+
+
+def test_a_teachers_folder_is_listed_with_its_mistakes(tmp_path):
+    for name, text in {"my-lesson.md": EXAMPLE, "my-lesson.ko.md": KOREAN, "README.md": "# Read me", "notes.md": "?", "a.txt": ""}.items():
+        lesson_file(tmp_path, text, name)
+    good, bad = lessons_in(tmp_path, "ko")
+    assert (good.title, good.intro, good.minutes, good.key) == ("브로커", "소개", 3, str(good.path.resolve()))
+    assert bad.problem.startswith(f"{tmp_path / 'notes.md'}:1: ")
+    assert find_lesson(str(tmp_path / "my-lesson.ko.md")) == good
+    assert lessons_in(tmp_path)[0].intro == "Each partition has one leader. What happens when it dies?"
+    assert lessons_in(tmp_path / "gone") == []
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="symbolic links need a privilege")
+def test_links_to_other_folders_are_not_followed(tmp_path):
+    (folder := tmp_path / "class").mkdir()
+    lesson_file(folder, EXAMPLE)
+    (folder / "other.md").symlink_to(lesson_file(tmp_path, EXAMPLE))
+    (folder / "my-lesson.ko.md").symlink_to(lesson_file(tmp_path, KOREAN, "words.md"))
+    assert [entry.read().title for entry in lessons_in(folder, "ko")] == ["A broker dies"]
+
+
+def test_the_manual_has_the_whole_vocabulary():
+    sights = [f"{word} {usage}".strip() for word, usage in (*PAGES.items(), *CONTROLS.items())]
+    words = [*(one.usage for one in QUANTITIES.values()), *HEAD_KEYS, *STEP_KEYS, *(f"{label}:" for label in LABELS), *WITH_WORDS, *sights]
+    assert [word for word in words if f"`{word}`" not in MANUAL_PAGE] == []
+
+
+def test_every_lesson_of_the_course_is_read_in_both_languages():
+    for english, korean in zip(course(), course("ko"), strict=True):
+        assert english.read().title == english.title != korean.title == korean.read().title
