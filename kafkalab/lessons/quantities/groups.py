@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.events import GroupStateChanged
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity
 from kafkalab.lessons.quantities.topics import partitions_at
@@ -55,3 +56,22 @@ def lag(facts: Facts, group: str, place: str) -> Value:
         if leader is not None
     ]
     return sum(lags) if lags and len(lags) == len(leaders) else None
+
+
+@quantity("assignor", "GROUP")
+def assignor(facts: Facts, group: str) -> Value:
+    """The name of the strategy that divides a group's partitions."""
+    return None if (found := facts.snapshot.groups.get(group)) is None else found.protocol or None
+
+
+@quantity("rebalance-ms", "GROUP")
+def rebalance_ms(facts: Facts, group: str) -> Value:
+    """How long the last completed rebalance took."""
+    began_ms, took_ms = None, None
+    for event in facts.events:
+        if isinstance(event, GroupStateChanged) and event.group_id == group:
+            if event.old_state in ("Stable", "Empty"):
+                began_ms = event.at_ms
+            if event.new_state == "Stable" and began_ms is not None:
+                took_ms = round(event.at_ms - began_ms)
+    return took_ms

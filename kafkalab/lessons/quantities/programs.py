@@ -1,0 +1,61 @@
+"""Quantities of the producers and consumers under Own programs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Final
+
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+from kafkalab.workload.programs.program import ProgramState
+from kafkalab.workload.programs.report import ProgramReport
+from kafkalab.workload.programs.settings import SETTINGS
+
+_FIGURES: Final[Mapping[str, Callable[[ProgramReport], Value]]] = {
+    "done": lambda report: report.done,
+    "failed": lambda report: report.failed,
+    "buffered": lambda report: report.buffered,
+    "blocked": lambda report: "yes" if report.is_blocked else "no",
+    "batches": lambda report: report.all_batches,
+    "batch-records": lambda report: report.all_batched_records / report.all_batches if report.all_batches else None,
+    "partitions": lambda report: len(report.partitions),
+    "uncommitted": lambda report: report.uncommitted,
+}
+_SETTINGS: Final = ("topic", *SETTINGS["producer"], *SETTINGS["consumer"])
+
+
+@quantity("program-state", "NAME", words=[state.name.lower() for state in ProgramState])
+def program_state(facts: Facts, name: str) -> Value:
+    """The state of a program's process."""
+    return None if (found := facts.programs.get(name)) is None else found.state.name.lower()
+
+
+def _check_figure(_name: str, figure: str) -> None:
+    if figure not in _FIGURES:
+        raise unknown_word(figure, _FIGURES)
+
+
+@quantity("program", "NAME FIGURE", check=_check_figure)
+def program(facts: Facts, name: str, figure: str) -> Value:
+    """A figure of a program's last start. One that waits for its next start has none."""
+    found = facts.programs.get(name)
+    return None if found is None or found.state is ProgramState.STARTING else _FIGURES[figure](found.report)
+
+
+def _check_setting(_name: str, key: str) -> None:
+    if key not in _SETTINGS:
+        raise unknown_word(key, _SETTINGS)
+
+
+@quantity("program-setting", "NAME KEY", check=_check_setting)
+def program_setting(facts: Facts, name: str, key: str) -> Value:
+    """The value of a program's setting, or its topic."""
+    if (found := facts.programs.get(name)) is None:
+        return None
+    if key == "topic":
+        return found.spec.topic
+    setting = SETTINGS[found.spec.kind].get(key)
+    if setting is None or not found.spec.applies(setting):
+        return None
+    return found.spec.number(key) if setting.bounds else found.spec.text(key) or None

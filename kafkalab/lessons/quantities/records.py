@@ -1,0 +1,129 @@
+"""Quantities of the records in a log, which are read as the Records tab reads them."""
+
+from __future__ import annotations
+
+import time
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from functools import lru_cache, partial
+from itertools import groupby
+from typing import Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.record.compression import Codec
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+from kafkalab.lessons.quantities.topics import partitions_at
+from kafkalab.records.decoding import Decoder
+from kafkalab.records.reading.logs import FetchedLogs
+from kafkalab.records.reading.scan import Scan
+from kafkalab.records.record import ListedRecord
+from kafkalab.records.search.filters import compile_filter
+
+READ_MAX: Final = 10_000
+"""The newest offsets of each partition."""
+SHOWN_BYTES_MAX: Final = 200
+
+
+def _text(content: bytes | None) -> str:
+    return "null" if content is None else content[:SHOWN_BYTES_MAX].decode(errors="replace")
+
+
+def _size(content: bytes | None) -> int:
+    return -1 if content is None else len(content)
+
+
+_FIELDS: Final[Mapping[str, Callable[[ListedRecord], Value]]] = {
+    "partition": lambda one: one.partition,
+    "offset": lambda one: one.offset,
+    "key": lambda one: _text(one.key),
+    "value": lambda one: _text(one.value),
+    "key-size": lambda one: _size(one.key),
+    "value-size": lambda one: _size(one.value),
+    "timestamp-type": lambda one: "LogAppendTime" if one.batch and one.batch.is_log_append_time else "CreateTime",
+    "compression": lambda one: None if one.batch is None else Codec(one.batch.codec).name.lower().replace("none", "uncompressed"),
+    "batch-records": lambda one: None if one.batch is None else one.batch.record_count,
+    "batch-bytes": lambda one: None if one.batch is None else one.batch.size_bytes,
+}
+
+
+def _read(topic: str, client: KafkaClient) -> list[ListedRecord]:
+    logs = FetchedLogs(client, topic)
+    ranges = {partition: offsets[-READ_MAX:] for partition, offsets in logs.ranges(None).items() if offsets}
+    return [one for one in Scan(logs, ranges) if one is not None and one.is_data]
+
+
+@lru_cache
+def _test(topic: str, *terms: str) -> Callable[[ListedRecord], bool]:
+    wanted = compile_filter(" and ".join(terms), Decoder(topic), time.time_ns() // 1_000_000)
+    return (lambda record: True) if wanted is None else wanted.test
+
+
+def _matches(facts: Facts, place: str, *terms: str) -> list[ListedRecord]:
+    """In the order of their timestamps, and within a partition of their offsets."""
+    partitions = partitions_at(facts, place)
+    # The log is read as it is now. The high watermarks of an earlier moment tell what it had then.
+    ends = {one.partition: leader.high_watermark for one in partitions if (leader := one.replica_states.get(one.leader)) is not None}
+    if not any(ends.values()):
+        return []
+    topic = partitions[0].topic
+    test = _test(topic, *terms)
+    return [
+        one for one in facts.ask(("records", topic), partial(_read, topic)) or () if one.offset < ends.get(one.partition, 0) and test(one)
+    ]
+
+
+@quantity("records", "PLACE [FILTER…]", check=_test)
+def records(facts: Facts, place: str, *terms: str) -> Value:
+    """How many committed records meet all conditions."""
+    return len(_matches(facts, place, *terms))
+
+
+def _check_record(place: str, field: str, *terms: str) -> None:
+    if field not in _FIELDS:
+        raise unknown_word(field, _FIELDS)
+    _test(place, *terms)
+
+
+@quantity("record", "PLACE FIELD [FILTER…]", check=_check_record)
+def record(facts: Facts, place: str, field: str, *terms: str) -> Value:
+    """A field of the newest record that meets all conditions."""
+    return _FIELDS[field](found[-1]) if (found := _matches(facts, place, *terms)) else None
+
+
+@quantity("batches", "PLACE")
+def batches(facts: Facts, place: str) -> Value:
+    """How many batches hold the records."""
+    return len({(one.partition, one.batch.base_offset) for one in _matches(facts, place) if one.batch is not None})
+
+
+@quantity("spread", "TOPIC [FILTER…]", check=_test)
+def spread(facts: Facts, topic: str, *terms: str) -> Value:
+    """How many partitions have records that meet all conditions."""
+    return len({one.partition for one in _matches(facts, topic, *terms)})
+
+
+@quantity("split-keys", "TOPIC")
+def split_keys(facts: Facts, topic: str) -> Value:
+    """How many keys are in more than one partition."""
+    partitions = defaultdict(set)
+    for one in _matches(facts, topic, "key!=null"):
+        partitions[one.key].add(one.partition)
+    return sum(len(found) > 1 for found in partitions.values())
+
+
+@quantity("runs", "TOPIC")
+def runs(facts: Facts, topic: str) -> Value:
+    """How many stretches of records that were written one after the other have gone to the same partition."""
+    return sum(1 for _ in groupby(one.partition for one in _matches(facts, topic)))
+
+
+@quantity("delivery-ms", "TOPIC")
+def delivery_ms(facts: Facts, topic: str) -> Value:
+    """The time from the newest record's timestamp to the next answer with records that a consumer of the topic has got."""
+    if not (found := _matches(facts, topic)):
+        return None
+    fetches = (row for row in facts.rows if row.api == "Fetch" and not row.is_idle and not row.error and topic in row.topics)
+    delays = (row.at_ms + row.latency_ms - found[-1].timestamp_ms for row in fetches)
+    return next((round(delay) for delay in delays if delay >= 0), None)
