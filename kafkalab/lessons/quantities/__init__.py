@@ -1,6 +1,20 @@
 """The vocabulary of conditions and of the numbers in texts, by subject. resources/manual/writing-lessons.md has a row for each."""
 
-from kafkalab.lessons.quantities import activity, groups, ledger, nodes, programs, records, topics
+from kafkalab.lessons.quantities import activity, groups, ledger, links, logs, nodes, programs, quorum, records, topics
 from kafkalab.lessons.quantities.table import QUANTITIES, Quantity, Value
 
-__all__ = ["QUANTITIES", "Quantity", "Value", "activity", "groups", "ledger", "nodes", "programs", "records", "topics"]
+__all__ = [
+    "QUANTITIES",
+    "Quantity",
+    "Value",
+    "activity",
+    "groups",
+    "ledger",
+    "links",
+    "logs",
+    "nodes",
+    "programs",
+    "quorum",
+    "records",
+    "topics",
+]

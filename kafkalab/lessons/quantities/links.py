@@ -1,0 +1,25 @@
+"""Quantities of the link between two nodes."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.levels import LinksKey, LinksLevel, LinkState
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+
+
+def _faults(facts: Facts, one: int, other: int) -> list[LinkState]:
+    """The directions of the link that have a fault."""
+    level = facts.levels.get(LinksKey())
+    return [link for link in level.links if {link.source, link.target} == {one, other}] if isinstance(level, LinksLevel) else []
+
+
+@quantity("link", "NODE NODE", words=("cut", "open"))
+def link(facts: Facts, one: int, other: int) -> Value:
+    """Whether two nodes are cut off from each other, in one direction or both."""
+    return "cut" if any(direction.is_cut for direction in _faults(facts, one, other)) else "open"
+
+
+@quantity("link-delay", "NODE NODE")
+def link_delay(facts: Facts, source: int, target: int) -> Value:
+    """The delay from the first node to the second, in ms."""
+    return sum(direction.delay_ms for direction in _faults(facts, source, target) if direction.source == source)

@@ -1,0 +1,32 @@
+"""Quantities of a partition's replicas and of its leader's files."""
+
+from __future__ import annotations
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.levels import ReplicaKey, ReplicaLevel, SegmentsKey, SegmentsLevel
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+from kafkalab.lessons.quantities.topics import partition_of
+
+
+@quantity("replica-count", "PARTITION")
+def replica_count(facts: Facts, partition: TopicPartition) -> Value:
+    """How many replicas a partition has."""
+    return None if (found := partition_of(facts, partition)) is None else len(found.replicas)
+
+
+@quantity("last-stable", "PARTITION")
+def last_stable(facts: Facts, partition: TopicPartition) -> Value:
+    """The offset up to which ``read_committed`` consumers read."""
+    found = partition_of(facts, partition)
+    level = None if found is None else facts.levels.get(ReplicaKey(found.leader, *partition))
+    return level.last_stable_offset if isinstance(level, ReplicaLevel) else None
+
+
+@quantity("segment-of", "PARTITION NUMBER")
+def segment_of(facts: Facts, partition: TopicPartition, offset: int) -> Value:
+    """The first offset of the leader's segment that has an offset."""
+    found = partition_of(facts, partition)
+    level = None if found is None else facts.levels.get(SegmentsKey(found.leader, *partition))
+    segments = level.segments if isinstance(level, SegmentsLevel) else ()
+    return next((segment.base_offset for segment in segments if segment.base_offset <= offset < segment.end_offset), None)
