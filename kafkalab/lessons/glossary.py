@@ -1,0 +1,60 @@
+"""Reads Kafka's terms from the manual's pages ``glossary.md`` and ``glossary.<language>.md``, which are their only copy.
+
+A term is a heading of the third level, a paragraph, and a line with its other words and its lesson. The English heading gives the id.
+A translation has that heading in brackets after its own, and takes the lesson from the English page.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.resources import resources_dir
+
+ENGLISH: Final = "en"
+
+
+class GlossaryTerm(NamedTuple):
+    """One term in one language, as plain text."""
+
+    id: str
+    name: str
+    text: str
+    words: tuple[str, ...]
+    """The name, and the other words for the term."""
+    lesson: str
+    page: str
+    """Of the manual, for a term that no lesson covers."""
+
+
+def glossary_page(language: str) -> str:
+    """The name of the manual's page."""
+    return "glossary.md" if language == ENGLISH else f"glossary.{language}.md"
+
+
+@cache
+def glossary(language: str = ENGLISH) -> Mapping[str, GlossaryTerm]:
+    """The terms by id. One that is not translated is English; a copy that was installed without the manual has none."""
+    folder = resources_dir()
+    path = None if folder is None else folder / "manual" / glossary_page(language)
+    found = {term.id: term for term in _terms(path.read_text(encoding="utf-8-sig"))} if path is not None and path.is_file() else {}
+    if language == ENGLISH:
+        return found
+    return {key: found.get(key, term)._replace(lesson=term.lesson, page=term.page) for key, term in glossary().items()}
+
+
+def _terms(page: str) -> Iterator[GlossaryTerm]:
+    for heading, text, notes in re.findall(r"^### (.+)\n\n((?:.+\n)+)(?:\n([^#\n].*))?", page.replace("`", ""), re.MULTILINE):
+        name, _, english = heading.partition(" (")
+        others = re.match(r"(?!Lesson|Manual)[^:]+: ([^·]+)", notes)
+        lesson, manual = re.search(r"Lesson: \[?([\w-]+)", notes), re.search(r"Manual: .*\((.+)\)", notes)
+        yield GlossaryTerm(
+            id="-".join(re.findall("[a-z]+", (english or name).lower())),
+            name=name,
+            text=" ".join(text.split()),
+            words=(name, *(others[1].strip().split(", ") if others else ())),
+            lesson=lesson[1] if lesson else "",
+            page=manual[1] if manual else "",
+        )

@@ -1,0 +1,37 @@
+"""The glossary's pages, as the program reads them."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from kafkalab.lessons.glossary import glossary, glossary_page
+
+MANUAL = Path(__file__).parents[3] / "resources" / "manual"
+
+
+@pytest.mark.parametrize("language", ["en", "ko"])
+def test_each_heading_is_a_term_in_two_sentences(language: str) -> None:
+    terms = glossary(language).values()
+    headings = re.findall(r"^### (.+?)(?: \(.+\))?$", (MANUAL / glossary_page(language)).read_text("utf-8").replace("`", ""), re.MULTILINE)
+    assert [term.name for term in terms] == headings
+    assert [term.id for term in terms if len(re.findall(r"\.(?: |$)", term.text)) != 2] == []
+
+
+def test_a_translation_has_its_own_words_and_the_english_lesson() -> None:
+    english, korean = glossary()["isr"], glossary("ko")["high-watermark"]
+    assert english.words == ("ISR", "in sync", "in-sync replicas") and "`" not in english.text
+    assert (korean.name, korean.lesson) == ("하이 워터마크", "replicas")
+    assert glossary("de") == glossary()
+
+
+def test_no_word_belongs_to_two_terms() -> None:
+    for language in ("en", "ko"):
+        words = [one.lower() for term in glossary(language).values() for one in term.words]
+        assert [one for one in words if words.count(one) > 1] == []
+
+
+def test_each_term_leads_to_a_lesson_or_a_page() -> None:
+    assert [term.id for term in glossary().values() if not (term.lesson or (MANUAL / term.page).is_file())] == []
