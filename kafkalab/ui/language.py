@@ -10,20 +10,35 @@ import logging
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from functools import lru_cache
 from pathlib import Path
 from string import Formatter
 from typing import Final
 
+from kafkalab.engine.common.resources import resources_dir
 from kafkalab.engine.common.texts import Translatable, translatable
-from kafkalab.ui.resources import resources_dir
+from kafkalab.ui.terms import TermedText, with_terms
 
-__all__ = ["LANGUAGES", "SYSTEM", "chosen_language", "current_language", "tr", "tr_message", "translatable", "trn", "use_language"]
+__all__ = [
+    "LANGUAGES",
+    "SYSTEM",
+    "chosen_language",
+    "current_language",
+    "tr",
+    "tr_message",
+    "translatable",
+    "trn",
+    "use_language",
+    "with_particles",
+]
 
 _log = logging.getLogger(__name__)
 
 ENGLISH: Final = "en"
 SYSTEM: Final = "system"
 """The preference that leaves the choice to the operating system."""
+MARKED_KEPT_MAX: Final = 8_192
+"""More than the window has texts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,8 +64,23 @@ _forms: dict[tuple[str, str], list[str]] = {}
 def tr(text: str, meaning: str = "") -> str:
     """A text in the user's language: ``tr("Kill {node}").format(node=name)``.
 
+    A label with one of Kafka's terms is marked, so that widgets can explain it: see :mod:`kafkalab.ui.terms`.
+
     :param meaning: tells apart equal English texts that need different translations.
     """
+    if isinstance(text, TermedText):
+        return text
+    translated = _translated(text, meaning)
+    return _marked(text, translated) or translated
+
+
+@lru_cache(maxsize=MARKED_KEPT_MAX)
+def _marked(english: str, translated: str) -> TermedText | None:
+    text = with_terms(english, translated, _language)
+    return text if isinstance(text, TermedText) else None
+
+
+def _translated(text: str, meaning: str) -> str:
     forms = _forms.get((text, meaning))
     return text if forms is None else forms[0]
 
@@ -62,7 +92,7 @@ def trn(singular: str, plural: str, n: int, /, **values: object) -> str:
         template = singular if n == 1 else plural
     else:
         template = forms[min(LANGUAGES[_language].plural_form(n), len(forms) - 1)]
-    return template.format(n=f"{n:,}", **values)
+    return (_marked(plural if forms else template, template) or template).format(n=f"{n:,}", **values)
 
 
 def tr_message(message: str) -> str:
@@ -72,7 +102,7 @@ def tr_message(message: str) -> str:
     """
     if not _forms or not isinstance(message, Translatable):
         return message
-    template = tr(message.template, message.meaning)
+    template = _translated(message.template, message.meaning)
     if message.values is None:
         return template
     return template.format(**{name: tr_message(value) if isinstance(value, str) else value for name, value in message.values.items()})
@@ -102,6 +132,7 @@ def use_language(code: str) -> None:
     global _language
     _language = code
     _forms.clear()
+    _marked.cache_clear()
     if (folder := resources_dir()) is not None:
         for path in sorted((folder / "translations").glob(f"*_{code}.ts")):
             _load(path)
@@ -140,10 +171,10 @@ class _KoreanTemplate(str):
     """A template with a particle whose form depends on the value before it."""
 
     def format(self, /, *args: object, **values: object) -> str:
-        return _with_particles(super().format(*args, **values))
+        return with_particles(super().format(*args, **values))
 
 
-def _with_particles(text: str) -> str:
+def with_particles(text: str) -> str:
     """``브로커 2이(가)`` → ``브로커 2가``. After Latin letters both forms stay, since the pronunciation is unknown."""
 
     def choose(found: re.Match[str]) -> str:

@@ -77,6 +77,12 @@ def _describe(client: KafkaClient, node_id: int | None, resource_type: int, name
     return result.configs
 
 
+def broker_value(client: KafkaClient, broker: int, name: str) -> str:
+    """One setting of a running broker; empty if it has none."""
+    configs = client.retry(lambda: _describe(client, broker, BROKER_RESOURCE, str(broker)))
+    return next((config.value or "" for config in configs if config.name == name), "")
+
+
 def topic_values(client: KafkaClient, topics: Collection[str], names: Sequence[str]) -> dict[str, dict[str, str]]:
     """Some settings of many topics. A topic that is gone or forbidden is left out."""
     body: DescribeConfigsRequest.Body = {"resources": [_resource(TOPIC_RESOURCE, topic, names) for topic in topics]}

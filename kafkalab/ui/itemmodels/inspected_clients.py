@@ -12,6 +12,7 @@ from kafkalab.ui.model.error_rules import advice_of, reason_of
 from kafkalab.ui.model.groups import has_offsets
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.terms import with_terms
 from kafkalab.ui.theme.formats import (
     UNKNOWN,
     format_ago,
@@ -97,7 +98,7 @@ def inspect_client(model: ClusterModel, client: Client) -> Inspection:
             Fact(tr("programs"), tr("several share this client id: set a client.id for each to tell them apart"), prose=True)
         )
     if client.acks is not None:
-        shown.facts.append(Fact("acks", "all" if client.acks == -1 else str(client.acks)))
+        shown.facts.append(Fact(with_terms("acks"), "all" if client.acks == -1 else str(client.acks)))
     if client.producer_id >= 0:
         shown.facts.append(Fact(tr("producer id"), str(client.producer_id)))
     shown.facts += [
@@ -147,7 +148,7 @@ def inspect_connection(model: ClusterModel, connection: Connection) -> Inspectio
         Fact(tr("sent"), f"{format_bytes(level.bytes_out)} · {format_byte_rate(connection.bytes_out.rate)}"),
     ]
     if level.acks is not None:
-        shown.facts.append(Fact("acks", "all" if level.acks == -1 else str(level.acks)))
+        shown.facts.append(Fact(with_terms("acks"), "all" if level.acks == -1 else str(level.acks)))
     if level.producer_id >= 0:
         shown.facts.append(Fact(tr("producer id"), str(level.producer_id)))
     if level.group_id:

@@ -13,6 +13,7 @@ from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.outlook import write_outlook
 from kafkalab.ui.model.states import NO_LEADER_YET, ReplicaRole, Tone
+from kafkalab.ui.terms import with_terms
 from kafkalab.ui.theme.formats import (
     UNKNOWN,
     format_byte_rate,
@@ -52,7 +53,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
     shown.facts = [
         Fact(tr("partitions"), format_count(len(partitions))),
         Fact(tr("replication factor"), str(topic.replication_factor)),
-        Fact("min.insync.replicas", format_offset(topic.min_insync_replicas)),
+        Fact(with_terms("min.insync.replicas"), format_offset(topic.min_insync_replicas)),
         Fact(tr("topic id"), topic.topic_id or UNKNOWN),
         Fact(tr("offsets"), format_count(sum(max(0, one.log_end_offset - one.log_start_offset) for one in partitions))),
         Fact(tr("size"), topic_size(topic)),
@@ -98,7 +99,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     facts += _isr_facts(partition, now_ms, is_starting=model.no_leader is NO_LEADER_YET)
     facts += _eligibility_facts(partition)
     facts += [
-        Fact("min.insync.replicas", format_offset(topic.min_insync_replicas)),
+        Fact(with_terms("min.insync.replicas"), format_offset(topic.min_insync_replicas)),
         Fact(tr("log start"), format_offset(partition.log_start_offset)),
         Fact(tr("high watermark"), format_offset(partition.high_watermark)),
         *stable_offset_facts(model, partition, now_ms),
@@ -199,12 +200,7 @@ def _eligibility_facts(partition: Partition) -> list[Fact]:
     """The replicas besides the ISR that may lead, and those that are added or removed."""
     facts = []
     for label, ids, tone, tip in (
-        (
-            tr("eligible (ELR)"),
-            partition.elr,
-            Tone.WARN,
-            tr("not in sync, but with every committed record: they may lead if the ISR is empty"),
-        ),
+        (tr("eligible (ELR)"), partition.elr, Tone.WARN, ""),
         (tr("last known leader"), partition.last_known_elr, Tone.WARN, tr("no other replica is known to have as many records")),
         (tr("adding"), partition.adding, Tone.ACCENT, tr("they are copying the log")),
         (tr("removing"), partition.removing, Tone.ACCENT, tr("they are removed when the new replicas are in sync")),
@@ -216,7 +212,9 @@ def _eligibility_facts(partition: Partition) -> list[Fact]:
 
 def _isr_facts(partition: Partition, now_ms: float, *, is_starting: bool) -> list[Fact]:
     """The ISR as committed by the controller, the members that do not answer, and the latest one that left."""
-    facts = [Fact("ISR", ", ".join(map(str, partition.isr)) or tr("none"), Tone.WARN if partition.is_under_replicated else Tone.TEXT)]
+    facts = [
+        Fact(with_terms("ISR"), ", ".join(map(str, partition.isr)) or tr("none"), Tone.WARN if partition.is_under_replicated else Tone.TEXT)
+    ]
     if partition.silent and not is_starting:
         silent = []
         for node_id in partition.silent:

@@ -31,7 +31,7 @@ def inspect_transaction(model: ClusterModel, transaction: Transaction, now_ms: f
     shown.facts += [
         Fact(tr("aborted after"), format_span(transaction.timeout_ms), tip=tr("transaction.timeout.ms of its producer")),
         Fact(tr("producer id"), str(transaction.producer_id)),
-        Fact(tr("producer epoch"), str(transaction.producer_epoch), tip=tr("Producers with an earlier epoch are fenced")),
+        Fact(tr("producer epoch"), str(transaction.producer_epoch)),
         Fact(
             tr("coordinator"),
             tr("broker {id}, away").format(id=transaction.coordinator_id)
@@ -64,7 +64,6 @@ def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float
             tr("last stable offset"),
             f"{format_offset(partition.last_stable_offset)} (−{format_count(partition.high_watermark - partition.last_stable_offset)})",
             tone,
-            tip=tr("READ_COMMITTED consumers read up to it"),
         )
     ]
     holder = model.transaction_of(partition)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import Any, Final
 
 from PySide6.QtCore import QAbstractListModel, QModelIndex, QObject, QPersistentModelIndex, Qt
@@ -30,6 +31,16 @@ class PaletteEntry:
     shortcut: str = ""
     reason: str = ""  # why it is disabled; empty if it is not
     is_fault: bool = False
+    concept: tuple[str, ...] = ()  # the words by which a term of the glossary is found
+
+
+def _with_concepts(query: str, matches: list[PaletteEntry], entries: Sequence[PaletteEntry]) -> list[PaletteEntry]:
+    """A concept needs the query in one piece. It follows the commands and things that have it so: ``broker`` asks for a broker."""
+    typed = " ".join(query.casefold().split())
+    fits = [(max((score(typed, words) for words in one.concept if typed in words.casefold()), default=NO_MATCH), one) for one in entries]
+    concepts = [one for fit, one in sorted(fits, key=lambda pair: -pair[0]) if fit != NO_MATCH]
+    whole = list(takewhile(lambda one: _is_meant(query, one) and all(word in one.title.casefold() for word in typed.split()), matches))
+    return [*whole, *concepts, *matches[len(whole) :]]
 
 
 def _words(text: str) -> list[str]:
@@ -54,6 +65,7 @@ class PaletteModel(QAbstractListModel):
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._all: Sequence[PaletteEntry] = ()
+        self._concepts: Sequence[PaletteEntry] = ()
         self._read: Callable[[str], PaletteEntry | None] = lambda query: None
         self._shown: list[PaletteEntry] = []
         self.preselected = -1
@@ -64,19 +76,21 @@ class PaletteModel(QAbstractListModel):
 
         :param read: parses a complete command that was typed, which is then offered first.
         """
-        self._all = entries
+        self._all = [one for one in entries if not one.concept]
+        self._concepts = [one for one in entries if one.concept]
         self._read = read
         self.set_query("")
 
     def set_query(self, query: str) -> None:
-        """Show what matches, best first; equal matches keep their order. An empty query shows everything."""
+        """Show what matches, best first; equal matches keep their order. An empty query shows everything but concepts."""
         self.beginResetModel()
         if query.strip():
             listed = ((index, one) for index, one in enumerate(self._all) if not one.is_fault or _shares_a_word(query, one.title))
             scored = ((score(query, one.title), index, one) for index, one in listed)
             order = sorted((not _is_meant(query, one), -fit, index) for fit, index, one in scored if fit != NO_MATCH)
             typed = self._read(query)
-            self._shown = [*([typed] if typed is not None else []), *(self._all[index] for *_, index in order[:ROWS_MAX])]
+            matches = _with_concepts(query, [self._all[index] for *_, index in order[:ROWS_MAX]], self._concepts)
+            self._shown = [*([typed] if typed is not None else []), *matches]
         else:
             self._shown = list(self._all[:ROWS_MAX])
         self.preselected = 0 if self._shown and _is_meant(query, self._shown[0]) else -1

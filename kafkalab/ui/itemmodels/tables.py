@@ -15,6 +15,7 @@ from kafkalab.ui.itemmodels.row_filter import RowFilterError, Term, parse_filter
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.terms import as_term
 from kafkalab.ui.theme.plain_text import visible
 
 Row = TypeVar("Row")
@@ -34,6 +35,7 @@ class Column(Generic[Row]):
     tip: str = ""
     detail: Callable[[Row], str] | None = None  # what the tip of a cell says besides its text
     colour: Callable[[Row], int] | None = None  # the index of a topic's colour, for a square before the text
+    term: str | None = None  # the glossary's id, where the header alone would mean another term; empty: it is none
 
     @property
     def right(self) -> bool:
@@ -111,7 +113,7 @@ class TableModel(QAbstractTableModel, Generic[Row]):
             return None
         column = self._columns[section]
         if role == Qt.ItemDataRole.DisplayRole:
-            return tr(column.header)
+            return tr(column.header) if column.term is None else as_term(tr(column.header), column.term)
         if role == Qt.ItemDataRole.ToolTipRole:
             return tr(column.tip or column.header)
         if role == Qt.ItemDataRole.TextAlignmentRole:

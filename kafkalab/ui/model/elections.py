@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 
 from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.terms import as_term
 
 
 class Method(NamedTuple):
@@ -46,10 +47,14 @@ _RAFT_STATES: Final = frozenset(
         translatable("voted"),
     }
 )
+_ROLE_TERMS: Final = {"leader": "active-controller", "follower": "voter"}
+"""These words alone would be explained as the roles of a partition's replicas."""
 
 
 def raft_state(state: str) -> str:
     """The state of a member of the quorum, in the user's language."""
+    if state in _ROLE_TERMS:
+        return as_term(tr(state), _ROLE_TERMS[state])
     return tr(state) if state in _RAFT_STATES else state
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.model.links import Link, LinkKind
@@ -11,6 +11,24 @@ from kafkalab.ui.model.programs import is_default_id
 
 if TYPE_CHECKING:
     from kafkalab.ui.model.cluster import ClusterModel
+
+_KINDS_OF_LESSON: Final = {
+    "first-record": ("unknown-topic", "topic-by-typo"),
+    "bootstrap": ("address-not-reached", "metadata-storm", "reconnect-storm", "login-storm", "leaked-connections", "removed-version"),
+    "keys": ("hot-partition", "key-in-two-partitions"),
+    "batches": ("tiny-batches", "producer-per-record"),
+    "full-buffer": ("throttled",),
+    "offsets": ("began-at-end", "same-offset", "never-commits", "commits-each-record", "commits-backwards"),
+    "groups": ("no-partitions", "different-subscriptions"),
+    "rebalance": ("max-poll-interval", "missed-heartbeats", "rebalance-loop", "same-instance-id"),
+    "retention": ("offset-out-of-range", "timestamps-in-seconds"),
+    "failover": ("former-leader",),
+    "lose-a-record": ("acks-all-one-replica",),
+    "write-twice": ("retries-without-idempotence",),
+    "exactly-once": ("open-transaction", "fenced-by-twin"),
+}
+LESSON_OF_FINDING: Final = {kind: lesson for lesson, kinds in _KINDS_OF_LESSON.items() for kind in kinds}
+"""By kind: the lesson that teaches what lies behind it."""
 
 
 def link_of(finding: Finding) -> Link:

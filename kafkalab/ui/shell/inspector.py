@@ -19,6 +19,7 @@ from kafkalab.ui.model.outlook import WriteAnswer
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.fact_row import FactRow
 from kafkalab.ui.shell.selection import Selection
+from kafkalab.ui.terms import with_terms
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.widgets.actions import ActionButton, ActionRegistry
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, FlowLayout, hairline, label, set_role
@@ -103,7 +104,7 @@ class _Writes(QWidget):
 
     def show_answers(self, answers: tuple[WriteAnswer, ...], note: str) -> None:
         for (name, place), answer in zip(self._answers, answers, strict=True):
-            name.setText(f"acks={answer.acks}")
+            name.setText(with_terms("acks=") + str(answer.acks))
             place.set_text(f"{answer.glyph} {answer.text}")
             set_role(place, answer.tone.value)
         self._note.setText(note)

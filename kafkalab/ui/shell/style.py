@@ -59,6 +59,7 @@ QFrame[role="banner"], QFrame[role="banner-error"] {{ background: {t.raised}; bo
     border-top: 1px solid {t.line}; border-left: 3px solid {t.accent}; }}
 QFrame[role="banner-error"] {{ border-left: 3px solid {t.error}; }}
 QFrame[role="palette"], QFrame[role="card"] {{ background: {t.panel}; border: 1px solid {t.line}; border-radius: {tokens.RADIUS_CARD}px; }}
+QFrame[role="term"] {{ background: {t.raised}; border: 1px solid {t.off}; border-radius: {tokens.RADIUS_CARD}px; }}
 QPushButton[role="link"] {{ background: transparent; border: none; color: {t.accent}; padding: 0; min-height: 18px; }}
 QPushButton[role="link"]:hover, QPushButton[role="link"]:focus {{ text-decoration: underline; border: none; padding: 0; }}
 QPushButton[role="link"]:disabled {{ color: {t.off}; }}

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
-from PySide6.QtCore import QAbstractItemModel, QEvent, QObject, QPointF, QRect, QSignalBlocker, QSize, QStringListModel, Qt, Signal
+from PySide6.QtCore import QAbstractItemModel, QEvent, QObject, QPointF, QRect, QRectF, QSignalBlocker, QSize, QStringListModel, Qt, Signal
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleAnnouncementEvent,
@@ -36,11 +36,13 @@ from PySide6.QtWidgets import (
 )
 
 from kafkalab.ui.language import tr
+from kafkalab.ui.terms import spans_of
 from kafkalab.ui.theme.eliding import Fit, fit_sentence
 from kafkalab.ui.theme.painter import Painter, TextDelegate
-from kafkalab.ui.theme.plain_text import caption, original_part, visible, visible_lines
+from kafkalab.ui.theme.plain_text import caption, original_part, visible, visible_lines, without_mnemonic
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
+from kafkalab.ui.widgets.term_places import TermPlaces
 
 DOCK_PADDING = 14
 DOCK_TITLE_HEIGHT = 30
@@ -48,7 +50,23 @@ PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
 """The keys that do what a click does."""
 
 
-class Label(QLabel):
+class _TermLabel(QLabel):
+    """The base of the labels that mark terms. One that never has a term pays nothing for that."""
+
+    terms: TermPlaces | None = None
+
+    def mark_terms(self, text: str, shown: str, show: Callable[[str], str] = visible) -> None:
+        """Call at the end of painting."""
+        if self.terms is not None:
+            self.terms.clear()
+        if spans_of(text):
+            self.terms = self.terms or TermPlaces(self)
+            with Painter(self) as painter:
+                painter.setPen(self.palette().color(self.foregroundRole()))
+                self.terms.underline(painter, QRectF(self.contentsRect()), self.alignment(), text, shown, show)
+
+
+class Label(_TermLabel):
     """Shows any text as text. With word wrap it keeps the text's lines. :meth:`text` and copying give the original."""
 
     def __init__(self, text: str = "", *, wrap: bool = False) -> None:
@@ -67,6 +85,12 @@ class Label(QLabel):
 
     def clear(self) -> None:
         self.setText("")
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        super().paintEvent(event)
+        if not self.wordWrap():
+            show = visible if self.buddy() is None else without_mnemonic
+            self.mark_terms(self._text, show(self._text), show)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.matches(QKeySequence.StandardKey.Copy) and self.hasSelectedText():
@@ -168,7 +192,7 @@ def hairline() -> QFrame:
     return line
 
 
-class ElidedLabel(QLabel):
+class ElidedLabel(_TermLabel):
     """A label that shortens its text to fit; the tooltip has the whole text.
 
     It draws the text itself, because ``QLabel.setText`` causes a layout and repaint of the whole window, and figures
@@ -190,7 +214,9 @@ class ElidedLabel(QLabel):
 
     def set_text(self, text: str, tip: str = "") -> None:
         """Show as much of ``text`` as fits. ``tip`` is always part of the tooltip."""
-        if text == self._whole and tip == self._tip:
+        if spans_of(text) != spans_of(self._whole):
+            self.update()
+        elif text == self._whole and tip == self._tip:
             return
         self._whole, self._tip = text, tip
         self.setAccessibleName(text)
@@ -219,9 +245,10 @@ class ElidedLabel(QLabel):
         return QSize(metrics.horizontalAdvance(visible(self._whole)) + 2, metrics.height())
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        painter = Painter(self)
-        painter.setPen(self.palette().color(self.foregroundRole()))
-        painter.drawText(self.contentsRect(), int(self.alignment()) | int(Qt.TextFlag.TextSingleLine), self._shown)
+        with Painter(self) as painter:
+            painter.setPen(self.palette().color(self.foregroundRole()))
+            painter.drawText(self.contentsRect(), int(self.alignment()) | int(Qt.TextFlag.TextSingleLine), self._shown)
+        self.mark_terms(self._whole, self._shown)
 
     def _fit(self) -> None:
         shown = self._fit_text(self._whole, self.fontMetrics(), max(8, self.contentsRect().width()))

@@ -27,6 +27,7 @@ from kafkalab.engine.client.errors import Cancelled, ClientError
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.jobs import Job, JobCancelled, Jobs
 from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.terms import spans_of
 from kafkalab.ui.theme.plain_text import window_title
 from kafkalab.ui.widgets.basic import label, set_role
 from kafkalab.ui.widgets.boxes import hbox, vbox
@@ -142,7 +143,12 @@ class FormDialog(QDialog):
 
     def add_field(self, title: str, field: Field, row: int = -1) -> Field:
         """Add a row to ``form``. Each change of its field calls :meth:`check`."""
-        self.form.insertRow(row, title, field)
+        if spans_of(title):
+            name = label(title)
+            name.setBuddy(field)
+            self.form.insertRow(row, name, field)
+        else:
+            self.form.insertRow(row, title, field)
         if isinstance(field, QComboBox):
             field.currentIndexChanged.connect(self.check)
         elif isinstance(field, QAbstractButton):

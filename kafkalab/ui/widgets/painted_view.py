@@ -29,6 +29,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.theme.painter import Painter, show_tip
 from kafkalab.ui.theme.tokens import DARK, Theme
 from kafkalab.ui.widgets.regions import HitRegion, HitRegions
+from kafkalab.ui.widgets.term_places import TermPainter, TermPlaces
 
 _ARROWS = {
     Qt.Key.Key_Left: (-1, 0),
@@ -53,6 +54,7 @@ class PaintedView(QWidget):
         self.model = model
         self.theme: Theme = DARK
         self.regions = HitRegions()
+        self.terms = TermPlaces(self)
         self.selection: Link | None = None
         self.reduce_motion = False
         self._hover: HitRegion | None = None
@@ -148,7 +150,8 @@ class PaintedView(QWidget):
             picture.setDevicePixelRatio(ratio)
             self._picture = picture
             self.regions.clear()
-            with Painter(picture) as painter:
+            self.terms.clear()
+            with TermPainter(picture, self.terms) as painter:
                 painter.setRenderHint(QPainter.RenderHint.Antialiasing)
                 self.draw_picture(painter, ratio)
             self._find_again()

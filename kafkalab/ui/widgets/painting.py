@@ -9,12 +9,14 @@ from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QBrush, QColor, QFont, QFontMetricsF, QPainter, QPainterPath, QPen, QPixmap, QPolygonF
 
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole
+from kafkalab.ui.terms import TermedText
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
 from kafkalab.ui.theme.fonts import mono_font, symbol_font
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible
 from kafkalab.ui.theme.tokens import Theme, ink_on, topic_colour
+from kafkalab.ui.widgets.term_places import TermPainter
 
 LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
 RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
@@ -101,7 +103,10 @@ def draw_text(
     painter.setFont(font)
     painter.setPen(colour(tone))
     # No clipping: glyphs may extend beyond their advance, and a text that is too wide has been elided.
-    painter.drawText(rect, _unclipped(align), elided(text, font, rect.width()) if elide else text)
+    shown = elided(text, font, rect.width()) if elide else text
+    painter.drawText(rect, _unclipped(align), shown)
+    if isinstance(text, TermedText) and isinstance(painter, TermPainter):
+        painter.places.underline(painter, rect, align, text, visible(shown))
 
 
 def draw_name(painter: QPainter, rect: QRectF, name: str, font: QFont, tone: str, align: Qt.AlignmentFlag = LEFT) -> None:

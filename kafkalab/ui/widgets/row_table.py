@@ -6,19 +6,22 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, Qt, Signal
-from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QKeyEvent, QKeySequence, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyleOptionHeader, QTableView, QVBoxLayout, QWidget
+from PySide6.QtCore import QAbstractItemModel, QByteArray, QEvent, QModelIndex, QPoint, QRect, QRectF, Qt, Signal
+from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QHelpEvent, QKeyEvent, QKeySequence, QPaintEvent, QPalette, QResizeEvent
+from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QLineEdit, QMenu, QStyle, QStyleOptionHeader, QTableView, QVBoxLayout, QWidget
 
 from kafkalab.ui.bridge.settings import WindowSettings
 from kafkalab.ui.itemmodels.tables import SortedTable
 from kafkalab.ui.language import tr
+from kafkalab.ui.terms import spans_of
+from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import caption
 from kafkalab.ui.theme.tokens import ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.basic import set_role
 from kafkalab.ui.widgets.delegates import RowDelegate
 from kafkalab.ui.widgets.filter_field import FilterField, type_into
 from kafkalab.ui.widgets.table_menu import add_copy_entries, add_filter_entries, copy_rows, shown_columns
+from kafkalab.ui.widgets.term_places import TermPlaces, show_term
 
 FILTER_WIDTH: Final = 200
 SPARE_WIDTH_MAX: Final = 240
@@ -37,6 +40,31 @@ class SortHeader(QHeaderView):
         super().__init__(Qt.Orientation.Horizontal)
         # The default for the header that QTableView makes itself, not for others.
         self.setSectionsClickable(True)
+        self.terms = TermPlaces(self.viewport(), self._remark_at)
+
+    def _title(self, column: int, role: Qt.ItemDataRole = Qt.ItemDataRole.DisplayRole) -> str:
+        # Straight from Python's model: the way through Qt would lose the terms.
+        return self.model().headerData(column, Qt.Orientation.Horizontal, role) or ""
+
+    def _remark_at(self, point: QPoint) -> str:
+        column = self.logicalIndexAt(point)
+        tip = self._title(column, Qt.ItemDataRole.ToolTipRole)
+        return "" if tip == self._title(column) else tip
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        super().paintEvent(event)
+        self.terms.clear()
+        with Painter(self.viewport()) as painter:
+            painter.setPen(self.palette().color(QPalette.ColorRole.PlaceholderText))
+            for column in range(self.count()):
+                if spans_of(title := self._title(column)) and not self.isSectionHidden(column):
+                    option = QStyleOptionHeader()
+                    self.initStyleOption(option)
+                    option.rect = QRect(self.sectionViewportPosition(column), 0, self.sectionSize(column), self.height())
+                    self.initStyleOptionForIndex(option, column)
+                    box = QRectF(self.style().subElementRect(QStyle.SubElement.SE_HeaderLabel, option, self))
+                    before, _, after = option.text.partition(title)
+                    self.terms.underline(painter, box, option.textAlignment, before + title + after, option.text)
 
     def initStyleOptionForIndex(self, option: QStyleOptionHeader, logicalIndex: int) -> None:
         super().initStyleOptionForIndex(option, logicalIndex)
@@ -299,7 +327,17 @@ class RowTable(QTableView):
     def viewportEvent(self, event: QEvent) -> bool:
         if event.type() in (QEvent.Type.Enter, QEvent.Type.Leave) and isinstance(model := self.model(), SortedTable):
             model.set_frozen(self.freezes_under_pointer and event.type() == QEvent.Type.Enter)
+        if isinstance(event, QHelpEvent) and event.type() == QEvent.Type.ToolTip and self._explain(self.indexAt(event.pos())):
+            return True
         return super().viewportEvent(event)
+
+    def _explain(self, index: QModelIndex) -> bool:
+        """A cell that is a term explains itself too, though rows have no dotted lines."""
+        spans = spans_of(text := self.model().data(index)) if index.isValid() else ()
+        if is_term := bool(spans) and spans[0].end - spans[0].start == len(text):
+            tip = self.model().data(index, Qt.ItemDataRole.ToolTipRole) or ""
+            show_term(self.viewport(), spans[0].id, self.visualRect(index), remark=tip.removeprefix(text).strip())
+        return is_term
 
     def keyboardSearch(self, search: str) -> None:
         # Qt's own search reads every row, of which there may be a million.

@@ -137,12 +137,12 @@ def test_the_offers_of_the_first_start_go_when_used_or_dismissed(
         return {one.name: one.rect.center().toPoint() for one in map_of(window).regions if one.action and "offers/" in one.action.action}
 
     window = make_window()
-    assert list(offers(window)) == ["Connect your client", "Kill broker 2", "Dismiss"]
+    assert list(offers(window)) == ["Take the tour", "Connect your client", "Kill broker 2", "Dismiss"]
     with qtbot.waitSignal(window.gateway.finished):
         QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Kill broker 2"])
     assert host.asked == [("kill", 2)]
     window = make_window()
-    assert list(offers(window)) == ["Connect your client", "Dismiss"]
+    assert list(offers(window)) == ["Take the tour", "Connect your client", "Dismiss"]
     QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Dismiss"])
     assert not offers(window) and not offers(make_window())
 

@@ -26,7 +26,7 @@ NAMES_SHOWN_MAX: Final = 24
 _SERVED: Final = {spec.name: f"{spec.min_version}–{spec.max_version}" for spec in API_SPECS.values()}
 _FACT_COLUMNS: Final[tuple[Column[tuple[str, str]], ...]] = (
     Column(translatable("Property"), lambda row: row[0], tone=lambda _: Tone.MUTED),
-    Column(translatable("Value"), lambda row: row[1]),
+    Column(translatable("Value"), lambda row: row[1], term=""),
 )
 _VERSION_COLUMNS: Final[tuple[Column[tuple[str, int, int]], ...]] = (
     Column("API", lambda row: f"{row[0]} v{row[1]}"),

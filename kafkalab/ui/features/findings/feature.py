@@ -36,7 +36,7 @@ def install(context: WindowContext) -> None:
             menu="Clients",
             on=[FINDINGS],
             tip=tr("Forgets the findings. What is still wrong is found again."),
-            why_not=lambda: "" if cluster.findings else tr("There are no findings."),
+            why_not=lambda: context.why_hidden() or ("" if cluster.findings else tr("There are no findings.")),
         )
     )
     if cluster.attachment is not None:
@@ -51,13 +51,17 @@ def install(context: WindowContext) -> None:
         return FindingsView(context)
 
     def heading() -> Heading:
+        if context.hides_diagnoses:
+            return Heading(tr("Findings"))
         now = standing(cluster)
         warnings, over = sum(one.is_warning for one in now), len(cluster.findings) - len(now)
         facts = [trn("{n} warning", "{n} warnings", warnings), trn("{n} hint", "{n} hints", len(now) - warnings)]
         return Heading(tr("Findings"), [*facts, tr("{count} over").format(count=format_count(over)) if over else ""])
 
     def count() -> str:
-        return format_count(warnings) if (warnings := sum(one.is_warning for one in standing(cluster))) else ""
+        return (
+            format_count(warnings) if (warnings := sum(one.is_warning for one in standing(cluster))) and not context.hides_diagnoses else ""
+        )
 
     def diagnose(link: Link) -> Diagnosis | None:
         if link.name not in (REQUESTS, FINDINGS):
@@ -75,7 +79,8 @@ def install(context: WindowContext) -> None:
     context.add_page(
         Page(FINDINGS, tr("Findings"), heading, order=43, place=REQUESTS, buttons=["findings.clear"], remark=count, help_page=HELP_PAGE)
     )
-    context.add_tab(FINDINGS, "all", tr("Findings"), table, order=10).has_own_notice = True
+    tab = context.add_tab(FINDINGS, "all", tr("Findings"), table, order=10)
+    tab.has_own_notice, tab.why_not = True, context.why_hidden
     context.add_diagnosis(LinkKind.PLACE, diagnose)
     for name, handle in (("proof", show_proof), ("deed", partial(_do_deed, context))):
         context.notice_handlers[name] = partial(_with_finding, context, handle)

@@ -13,6 +13,7 @@ from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.page_head import Diagnosis, Heading, gravest
+from kafkalab.ui.terms import join_terms
 from kafkalab.ui.theme.formats import format_clock_second, format_ms, format_offset, format_span, join_names
 
 LONG_REBALANCE_MS: Final = 10_000
@@ -103,7 +104,7 @@ def group_line(group: Group, now_ms: float) -> str:
         parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
     elif group.last_rebalance_ms >= 0:
         parts.append(tr("last rebalance took {span}").format(span=format_ms(group.last_rebalance_ms)))
-    return " · ".join(filter(None, parts))
+    return join_terms(parts, " · ")
 
 
 def _protocol_words(group: Group) -> str:

@@ -58,7 +58,7 @@ class OffsetRow(NamedTuple):
 
 _COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
     Column(translatable("Partition"), lambda row: str(row.partition), name=True),
-    Column(translatable("Committed"), lambda row: format_offset(row.committed), lambda row: row.committed, mono=True),
+    Column(translatable("Committed"), lambda row: format_offset(row.committed), lambda row: row.committed, mono=True, term="commit"),
     Column(
         translatable("Reset to"),
         lambda row: f"→ {format_offset(row.new)}" if row.new >= 0 else "",

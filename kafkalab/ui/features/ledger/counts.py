@@ -32,8 +32,7 @@ class CountTile(QPushButton):
         self.kind = kind
         self.number, name = ElidedLabel(), ElidedLabel(tr(COUNTS[kind].name), "muted")
         self.number.setProperty("figure", True)
-        for line in (self.number, name):
-            line.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.number.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         vbox(self.number, name, on=self, margins=(10, 5, 6, 5), spacing=0)
         self.setProperty("role", "tile")
         self.setMaximumWidth(TILE_WIDTH_MAX)

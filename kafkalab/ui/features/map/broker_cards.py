@@ -59,7 +59,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
     small, figures = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX)
 
     sign = NODE_SIGNS[node.state]
-    state = f"{sign.glyph} {sign.word}"
+    state = f"{sign.glyph} " + sign.word
     state_width = text_width(state, small) + 2
     name = node.name.capitalize()
     name_rect = line_rect(left, rect.top() + 19, inner - state_width - 6)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import reduce
 from typing import Final
 
-from PySide6.QtCore import QRectF
+from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter
 
+from kafkalab.ui.features.map.cluster_regions import hexagon_area
 from kafkalab.ui.features.map.layout import MARGIN, StageLayout
 from kafkalab.ui.features.map.wires import wire_colour
 from kafkalab.ui.language import tr, translatable
@@ -15,12 +17,14 @@ from kafkalab.ui.model.states import REPLICA_SIGNS
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.painting import colour, draw_text, line_rect, text_width
+from kafkalab.ui.widgets.painting import colour, draw_text, hexagon, line_rect, pen, ring, text_width
 
 LEGEND_HEIGHT: Final = 22
 LEGEND_FROM: Final = 440
 """In a lower view the legend shares its room with the notice."""
 LEGEND_GAP: Final = 16.0
+HEXAGON: Final = "⬡"
+"""It is drawn, because the fonts lack it."""
 _TAGS: Final = {
     "T": translatable("held back by a transaction"),
     "+": translatable("being added"),
@@ -42,8 +46,21 @@ def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None
         draw_text(painter, rect, name, font, theme.muted)
 
 
+def draw_row_ring(painter: QPainter, layout: StageLayout, row: str, theme: Theme) -> None:
+    """Ring all things of a row, as the tour does."""
+    areas = {
+        "controllers": [hexagon_area(one).adjusted(-24, 0, 24, 2) for one in layout.hexes],
+        "brokers": [one.rect for one in layout.cards],
+        "clients": [one.rect for one in layout.clients],
+    }[row]
+    if areas:
+        ring(painter, reduce(QRectF.united, areas).adjusted(-2, 0, 2, 2), tokens.RADIUS_CARD, theme)
+
+
 def legend_entries(layout: StageLayout, theme: Theme) -> Iterator[tuple[str, str, str]]:
     """Sign, its colour and its meaning, the most needed first. A tag is listed while a chip has it."""
+    if layout.hexes:
+        yield HEXAGON, theme.text, tr("controller")
     for sign in REPLICA_SIGNS.values():
         yield sign.glyph, theme.text, sign.word
     tags = {partition.tag_of(card.node.node_id) for card in layout.cards for row in card.rows for partition, _ in row.chips}
@@ -61,10 +78,15 @@ def draw_legend(painter: QPainter, layout: StageLayout, line: QRectF, theme: The
     """As many entries as fit the line."""
     font, x = ui_font(tokens.FONT_SECONDARY_PX), MARGIN
     for sign, tone, meaning in legend_entries(layout, theme):
-        sign_width = text_width(sign, font) + 5 if sign else 0.0
+        sign_width = 16.0 if sign == HEXAGON else text_width(sign, font) + 5 if sign else 0.0
         width = sign_width + text_width(meaning, font)
         if x + width > line.width() - MARGIN:
             return
-        draw_text(painter, QRectF(x, line.top(), sign_width, line.height()), sign, font, tone, elide=False)
+        if sign == HEXAGON:
+            painter.setPen(pen(tone))
+            painter.setBrush(colour(theme.raised))
+            painter.drawPolygon(hexagon(QPointF(x + 5.5, line.center().y()), 6))
+        else:
+            draw_text(painter, QRectF(x, line.top(), sign_width, line.height()), sign, font, tone, elide=False)
         draw_text(painter, QRectF(x + sign_width, line.top(), width, line.height()), meaning, font, theme.muted, elide=False)
         x += width + LEGEND_GAP

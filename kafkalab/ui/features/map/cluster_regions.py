@@ -22,10 +22,15 @@ from kafkalab.ui.widgets.regions import HitRegion, Shape
 TOPICS_IN_TIP_MAX: Final = 20
 
 
+def hexagon_area(place: HexPlace) -> QRectF:
+    """A hexagon with the text below it."""
+    reach = QPointF(place.radius, place.radius)
+    return QRectF(place.centre - reach, place.centre + reach + QPointF(0, 18))
+
+
 def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
-    """A controller, with the text below it."""
-    node, reach = place.node, QPointF(place.radius, place.radius)
-    rect = QRectF(place.centre - reach, place.centre + reach + QPointF(0, 18))
+    """A controller."""
+    node, rect = place.node, hexagon_area(place)
     name = f"{node.name}, {NODE_SIGNS[node.state].word}"
     return HitRegion(rect, node.link, Shape.HEXAGON, name, partial(controller_tip, model, node.node_id))
 

@@ -14,7 +14,7 @@ from PySide6.QtGui import QHideEvent, QPainter, QPaintEvent, QPixmap, QShowEvent
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.features.map.broker_cards import draw_card
-from kafkalab.ui.features.map.captions import LEGEND_FROM, LEGEND_HEIGHT, draw_legend, draw_row_names
+from kafkalab.ui.features.map.captions import LEGEND_FROM, LEGEND_HEIGHT, draw_legend, draw_row_names, draw_row_ring
 from kafkalab.ui.features.map.client_cards import draw_client, draw_more_clients, draw_no_clients
 from kafkalab.ui.features.map.cluster_facts import cluster_facts, cluster_summary
 from kafkalab.ui.features.map.cluster_regions import card_regions, client_region, fault_region, hexagon_region
@@ -40,11 +40,11 @@ from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import ReplicaRole
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
-from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painted_view import PaintedView
 from kafkalab.ui.widgets.painting import CENTRE, ChipPainter, colour, draw_text, pen, ring
 from kafkalab.ui.widgets.regions import Shape
+from kafkalab.ui.widgets.term_places import TermPainter
 
 ANIMATION_INTERVAL_MS: Final = 25
 CALM_INTERVAL_MS: Final = 40
@@ -79,6 +79,8 @@ class ClusterView(PaintedView):
     def __init__(self, model: ClusterModel, parent: QWidget | None = None, *, offers: Offers | None = None) -> None:
         super().__init__(model, parent)
         self._offers = offers
+        self.ringed_row = ""
+        self.hides_notice = False
         self._offered: Notice | None = None
         if offers is not None:
             offers.changed.connect(self.invalidate)
@@ -108,6 +110,12 @@ class ClusterView(PaintedView):
             self._offers.take(action)
         else:
             super()._act(action)
+
+    def set_ringed_row(self, row: str) -> None:
+        """Draw a ring around the ``controllers``, ``brokers`` or ``clients``, or around none."""
+        if row != self.ringed_row:
+            self.ringed_row = row
+            self.update()
 
     # --- changes -------------------------------------------------------------------------------
 
@@ -257,7 +265,7 @@ class ClusterView(PaintedView):
         for line in self._fault_lines:
             self.regions.add(fault_region(line, model))
         self._offered = None if self._offers is None else self._offers.notice()
-        if (notice := model.notice or self._offered) is not None:
+        if (notice := None if self.hides_notice else model.notice or self._offered) is not None:
             for region in draw_notice(painter, places, notice, theme):
                 self.regions.add(region)
         if notice is None or legend_height:
@@ -288,7 +296,7 @@ class ClusterView(PaintedView):
         if stale.wires or stale.lags:
             self.update()
         model, theme, places = self.model, self.theme, self.places
-        with Painter(picture) as painter:
+        with TermPainter(picture, self.terms) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             if stale.wires:
                 redraw_wires(painter, places, self.traffic.wires, theme, has_peers=bool(model.peer_links))
@@ -338,6 +346,8 @@ class ClusterView(PaintedView):
         if self.selection is not None:
             draw_selection_ring(painter, self.selection, self.regions, self.places.hexes, theme)
         self._draw_hover(painter)
+        if self.ringed_row:
+            draw_row_ring(painter, self.places, self.ringed_row, theme)
         if self._focus is not None and self._focus.action is not None and self.hasFocus():
             ring(painter, self._focus.rect.adjusted(0, 2, 0, -2), tokens.RADIUS_FIELD, theme)
         if self._has_votes():

@@ -14,6 +14,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
 from kafkalab.ui.model.entities import QuorumMember
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Tone
+from kafkalab.ui.terms import as_term
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_count, format_offset
@@ -65,7 +66,8 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
         sign = NODE_SIGNS[node.state]
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
         return
-    words, tone = (tr("leader · epoch {epoch}").format(epoch=model.quorum.epoch), Tone.ACCENT) if is_leader else _role_words(model, member)
+    leading = as_term(tr("leader · epoch {epoch}").format(epoch=model.quorum.epoch), "active-controller")
+    words, tone = (leading, Tone.ACCENT) if is_leader else _role_words(model, member)
     if node.clock_offset_s:
         words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
     # At the edge of the view, move the text inwards so that it is not cut off.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from kafkalab.ui.features.map.cluster_view import ClusterView
-from kafkalab.ui.features.map.offers import Offers
+from kafkalab.ui.features.map.offers import Offers, is_own_cluster
 from kafkalab.ui.features.map.rates import Rates
 from kafkalab.ui.itemmodels.tables import text_table
 from kafkalab.ui.language import tr, trn
@@ -15,6 +15,7 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.details import DetailsTab, add_details
 from kafkalab.ui.shell.page_head import Diagnosis, Heading
 from kafkalab.ui.shell.stage import CLUSTER, Page
+from kafkalab.ui.widgets.actions import Action
 
 
 def install(context: WindowContext) -> None:
@@ -49,11 +50,38 @@ def install(context: WindowContext) -> None:
             help_page="window.md#cluster",
         )
     )
-    view = ClusterView(cluster, offers=Offers(context))
+    offers = Offers(context)
+    view = ClusterView(cluster, offers=offers)
+    _add_tour(context, view, offers)
     context.player.pace_changed.connect(lambda: view.set_pace(context.player.pace))
+
+    def follow_hiding() -> None:
+        view.hides_notice = context.hides_diagnoses
+        view.invalidate()
+
+    context.hiding_changed.connect(follow_hiding)
     tab = context.add_tab(CLUSTER, "main", tr("Map"), lambda: view, order=10, shows=[LinkKind.LINK])
     tab.facts, tab.has_own_notice = lambda: text_table(*view.facts()), True
     tab.content()
     tab = context.add_tab(CLUSTER, "metadata", tr("Metadata"), lambda: DetailsTab(context, Link.quorum), order=30, shows=[LinkKind.QUORUM])
     tab.is_about = LinkKind.QUORUM
     add_details(context, CLUSTER)
+
+
+def _add_tour(context: WindowContext, view: ClusterView, offers: Offers) -> None:
+    def start() -> None:
+        from kafkalab.ui.features.map.tour import Tour
+
+        offers.set_hidden(True)
+        tour = Tour(context, view)
+        tour.ended.connect(lambda: offers.set_hidden(False))
+        tour.ended.connect(context.registry.refresh)
+        context.registry.refresh()
+
+    def why_not() -> str:
+        if not is_own_cluster(context):
+            return tr("The tour kills a broker, so it runs only on a cluster of your own.")
+        return tr("The tour is under way.") if offers.are_hidden else ""
+
+    tip = tr("One minute on this cluster: the map, a failover, and how to connect")
+    context.registry.add(Action("help.tour", tr("Take the tour"), start, menu="Help", order=10, tip=tip, why_not=why_not))

@@ -9,6 +9,7 @@ from PySide6.QtGui import QPainter
 
 from kafkalab.ui.features.map.layout import NOTICE_FOOT, NOTICE_LINE, StageLayout
 from kafkalab.ui.model.notice import Notice
+from kafkalab.ui.terms import unmarked
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
@@ -42,7 +43,7 @@ def draw_notice(painter: QPainter, layout: StageLayout, notice: Notice, theme: T
             x += separator_width
         label_width = text_width(action.label, font)
         rect = line_rect(x, y, label_width + 1, 18)
-        draw_text(painter, rect, action.label, font, theme.accent, elide=False)
+        draw_text(painter, rect, unmarked(action.label), font, theme.accent, elide=False)
         regions.append(HitRegion(rect, action.link, Shape.TEXT, action.label, action=action))
         x += label_width
     return regions

@@ -15,11 +15,17 @@ from kafkalab.ui.model.states import NodeState
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.actions import Action
 
+TOUR: Final = "offers/tour"
 CONNECT: Final = "offers/connect"
 KILL: Final = "offers/kill"
-"""These two are also the keys of the settings."""
+"""These three are also the keys of the settings."""
 DISMISS: Final = "offers/dismiss"
-_CONNECT_ACTION: Final = "clients.connect"
+_ACTIONS: Final = {TOUR: "help.tour", CONNECT: "clients.connect"}
+
+
+def is_own_cluster(context: WindowContext) -> bool:
+    """Whether the window shows the user's cluster, and not an attached one, a lesson's or a recording."""
+    return context.has_cluster and context.cluster.attachment is None and context.settings.flag("offers", True)
 
 
 class Offers(QObject):
@@ -30,7 +36,12 @@ class Offers(QObject):
     def __init__(self, context: WindowContext) -> None:
         super().__init__(context)
         self._context = context
-        self._open = [key for key in (CONNECT, KILL) if context.cluster.attachment is None and context.settings.flag(key, True)]
+        self.are_hidden = False
+        settings = context.settings
+        self._open = [key for key in (CONNECT, KILL) if is_own_cluster(context) and settings.flag(key, True)]
+        # The tour was added later, and is not pressed on a user who had dismissed the others by then.
+        if is_own_cluster(context) and settings.flag(TOUR, bool(self._open)):
+            self._open.append(TOUR)
         context.gateway.finished.connect(self._finished)
         context.registry.added.connect(self._watch)
         for action in context.registry:
@@ -39,29 +50,41 @@ class Offers(QObject):
     def notice(self) -> Notice | None:
         """The open offers; None if there are none."""
         brokers = self._context.cluster.brokers
-        if not self._open or self._context.is_past or not brokers or any(one.state is not NodeState.IN_SERVICE for one in brokers):
+        if (
+            self.are_hidden
+            or not self._open
+            or self._context.is_past
+            or not brokers
+            or any(one.state is not NodeState.IN_SERVICE for one in brokers)
+        ):
             return None
         middle = brokers[len(brokers) // 2]
         offers = (
+            NoticeAction(tr("Take the tour"), TOUR, Link.cluster()),
             NoticeAction(tr("Connect your client"), CONNECT, Link.cluster()),
             NoticeAction(tr("Kill {node}").format(node=middle.name), KILL, middle.link),
         )
         actions = (*(one for one in offers if one.action in self._open), NoticeAction(tr("Dismiss"), DISMISS, Link.cluster()))
         return Notice(tr("This cluster is running and speaks Kafka's protocol. Try it:"), actions)
 
+    def set_hidden(self, are_hidden: bool) -> None:
+        """The tour makes the same offers."""
+        self.are_hidden = are_hidden
+        self.changed.emit()
+
     def take(self, action: NoticeAction) -> None:
         """Carry out one of the notice's links."""
-        if action.action == CONNECT:
-            self._context.registry[_CONNECT_ACTION].trigger()
+        if action.action in _ACTIONS:
+            self._context.registry[_ACTIONS[action.action]].trigger()
         elif action.action == KILL:
             self._close(KILL)
             self._context.gateway.do(call("kill", action.link.node_id))
         else:
-            self._close(CONNECT, KILL)
+            self._close(TOUR, CONNECT, KILL)
 
     def _watch(self, action: Action) -> None:
-        if action.id == _CONNECT_ACTION:
-            self._context.registry[action.id].triggered.connect(lambda: self._close(CONNECT))
+        if key := next((key for key, name in _ACTIONS.items() if name == action.id), ""):
+            self._context.registry[action.id].triggered.connect(lambda: self._close(key))
 
     def _finished(self, result: CommandResult) -> None:
         if result.command.name == "kill":
@@ -71,4 +94,5 @@ class Offers(QObject):
         for key in set(keys) & set(self._open):
             self._open.remove(key)
             self._context.settings.put(key, False)
+            self._context.settings.put(TOUR, TOUR in self._open)
             self.changed.emit()

@@ -38,7 +38,7 @@ _SOURCES: Final[dict[int, str]] = {
 }
 _SETTINGS: Final[tuple[Column[Setting], ...]] = (
     Column(translatable("Setting"), lambda row: row.name, name=True, detail=lambda row: row.documentation),
-    Column(translatable("Value"), lambda row: show_value(row.name, row.value), detail=lambda row: row.value or ""),
+    Column(translatable("Value"), lambda row: show_value(row.name, row.value), detail=lambda row: row.value or "", term=""),
     Column(translatable("Default"), lambda row: show_value(row.name, row.default), tone=lambda _: Tone.MUTED),
     Column(
         translatable("Comes from"),

@@ -11,6 +11,7 @@ from kafkalab.ui.model.record_counts import count_records
 from kafkalab.ui.model.states import HealthLevel, Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.terms import with_terms
 from kafkalab.ui.theme.formats import format_offset, format_rate, join_names
 
 
@@ -28,7 +29,7 @@ def topic_heading(context: WindowContext) -> Heading:
     facts = (
         trn("{n} partition", "{n} partitions", len(topic.partitions)),
         trn("{n} replica", "{n} replicas", topic.replication_factor),
-        f"min.insync.replicas {format_offset(topic.min_insync_replicas)}",
+        with_terms("min.insync.replicas ") + format_offset(topic.min_insync_replicas),
         ("≤ " if is_upper_bound and records > 0 else "") + trn("{n} record", "{n} records", max(0, records)),
         topic_size(topic),
         format_rate(sum(one.records.rate for one in topic.partitions.values()), tr("records")),

@@ -84,7 +84,7 @@ def _replica_lane(cluster: ClusterModel, partition: Partition, replica: Replica)
     lane = _lane(cluster, partition, replica, log_of(replica), is_alone=False)
     node_id, sign = replica.node_id, REPLICA_SIGNS[replica.role]
     lane.link, lane.title = Link.replica(partition.topic, partition.partition, node_id), tr("Broker {id}").format(id=node_id)
-    lane.detail = f"{sign.glyph} {sign.word}"
+    lane.detail = f"{sign.glyph} " + sign.word
     lane.tone = {ReplicaRole.OFFLINE: Tone.ERROR, ReplicaRole.BEHIND: Tone.WARN}.get(replica.role, Tone.MUTED)
     if node_id in cluster.stale_leaders(partition):
         lane.detail, lane.tone = tr("cut off, still leads"), Tone.WARN
@@ -104,7 +104,7 @@ def _partition_lane(cluster: ClusterModel, partition: Partition) -> LogLane:
     lane = _lane(cluster, partition, main, log_of(main))
     lane.detail = tr("leader {leader} · in sync {ids}").format(leader=partition.serving_leader, ids=_ids(partition.isr))
     if partition.is_leaderless:
-        lane.detail, lane.tone = f"{cluster.no_leader.glyph} {cluster.no_leader.word}", cluster.no_leader.tone
+        lane.detail, lane.tone = f"{cluster.no_leader.glyph} " + cluster.no_leader.word, cluster.no_leader.tone
     elif partition.is_under_replicated or partition.silent:
         lane.detail, lane.tone = f"▲ {lane.detail}", Tone.WARN
     size = [format_bytes(main.size_bytes)] if main is not None and main.size_bytes >= 0 else []

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.ui import language
 from kafkalab.ui.model.faults import describe_offset, party_list
+from kafkalab.ui.terms import unmarked
 from kafkalab.ui.theme.formats import format_bytes, format_count, format_ms, join_names
 
 
@@ -14,10 +15,11 @@ class WindowVoice(Voice):
     """Translates, groups digits, and shortens lists."""
 
     def tr(self, text: str) -> str:
-        return language.tr(text)
+        # Rows are many and are kept for long, so they do without the marks of terms.
+        return unmarked(language.tr(text))
 
     def trn(self, singular: str, plural: str, n: int, /, **values: object) -> str:
-        return language.trn(singular, plural, n, **values)
+        return str(language.trn(singular, plural, n, **values))
 
     def message(self, message: str) -> str:
         return language.tr_message(message)

@@ -250,7 +250,7 @@ class Drawing:
                 continue
             box, words, tone = one.box(span.first, span.end), span.note, self._theme.tone(KIND_TONES.get(span.kind, Tone.MUTED))
             if not is_in_sight:
-                words = f"◂ {words}" if span.end <= axis.first else f"{words} ▸"
+                words = "◂ " + words if span.end <= axis.first else words + " ▸"
             words = elided(words, self._font, axis.width)
             width = text_width(words, self._font)
             if (found := room.take(width, min(max(box.left(), self._names_width), axis.right - width), box.right() - width)) is None:
@@ -270,7 +270,7 @@ class Drawing:
             is_in_sight, tone = axis.first <= mark.offset <= axis.end, self._theme.tone(mark.tone)
             if not (is_in_sight or mark.is_urgent):
                 continue
-            words = mark.words if is_in_sight else f"◂ {mark.words}" if mark.offset < axis.first else f"{mark.words} ▸"
+            words = mark.words if is_in_sight else "◂ " + mark.words if mark.offset < axis.first else mark.words + " ▸"
             # A flag stands left of a line at the same offset, and prefers to have its words there too.
             is_beside = mark.is_flag and any(other.offset == mark.offset and not other.is_flag for other in marks)
             x, width = round(axis.x_of(mark.offset)) - (5 if is_beside else 2), text_width(words, self._font)

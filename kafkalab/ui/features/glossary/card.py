@@ -1,0 +1,140 @@
+"""The card that explains a term in two sentences and leads to its lesson."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QEvent, QPoint, QRect, Qt, QTimer
+from PySide6.QtGui import QCursor, QKeyEvent, QMouseEvent
+from PySide6.QtWidgets import QFrame, QWidget
+from shiboken6 import isValid
+
+from kafkalab.lessons.glossary import GlossaryTerm
+from kafkalab.ui.theme.painter import show_tip
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.widgets.basic import PRESS_KEYS, LinkLabel, announce, label
+from kafkalab.ui.widgets.boxes import vbox
+from kafkalab.ui.widgets.term_places import TermAsked
+
+WIDTH: Final = 360
+GAP: Final = 4
+REACH: Final = 12
+"""In pixels. The pointer may stray this far on its way from the term to the card."""
+LOOK_MS: Final = 200
+
+
+class TermLead(NamedTuple):
+    """Where a card leads."""
+
+    words: str
+    follow: Callable[[], object]
+
+
+def card_of(window: QWidget) -> TermCard:
+    """A window's one card."""
+    return window.findChild(TermCard, options=Qt.FindChildOption.FindDirectChildrenOnly) or TermCard(window)
+
+
+class TermCard(QFrame):
+    """A child on top of its window and no tooltip, because its link can be clicked."""
+
+    def __init__(self, window: QWidget) -> None:
+        super().__init__(window)
+        self.hide()
+        self.term: GlossaryTerm | None = None
+        self._window = window
+        self._lead: TermLead | None = None
+        self._area, self._source = QRect(), window
+        self._has_keyboard = False
+        self._focus_before: QWidget | None = None
+        self._name, self._text, self._remark = label("", "strong"), label(wrap=True), label("", "muted", wrap=True)
+        self.link = LinkLabel("")
+        self.link.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self.link.clicked.connect(self._follow)
+        self._column = vbox(self._name, self._text, self._remark, self.link, on=self, margins=(12, 9, 12, 9), spacing=5)
+        self.setProperty("role", "term")
+        self._watch = QTimer(self, interval=LOOK_MS)
+        self._watch.timeout.connect(self.close_if_left)
+
+    def explain(self, term: GlossaryTerm, lead: TermLead | None, asked: TermAsked) -> None:
+        """Show a term where it was asked for."""
+        _, widget, area, remark, focus = asked
+        if self._has_keyboard and not focus:
+            return
+        show_tip(QPoint(), "", widget)
+        self.term, self._lead, self._has_keyboard = term, lead, focus
+        self._area = QRect(widget.mapTo(self._window, area.topLeft()), area.size())
+        self._source = widget
+        self._name.setText(term.name)
+        self._text.setText(term.text)
+        self._remark.setText(remark)
+        self._remark.setVisible(bool(remark))
+        self.link.setText(caption("" if self._lead is None else self._lead.words))
+        self.link.setVisible(self._lead is not None)
+        self.setAccessibleName(term.name)
+        self.setAccessibleDescription(term.text)
+        self.show()
+        self._place()
+        self.raise_()
+        self._watch.start()
+        if focus:
+            if not self.hasFocus():
+                self._focus_before = self._window.focusWidget()
+            self.setFocus(Qt.FocusReason.PopupFocusReason)
+            announce(self, f"{term.name}. {term.text} {self.link.text()}")
+
+    def _place(self) -> None:
+        """Above the term if there is room: below a column's head are the rows to which the pointer goes next."""
+        room, area = self._window.rect().adjusted(GAP, GAP, -GAP, -GAP), self._area
+        width = min(WIDTH, room.width())
+        height = self._column.totalHeightForWidth(width)
+        top = area.top() - GAP - height if area.top() - GAP - height >= room.top() else area.bottom() + GAP
+        left = min(area.left() - REACH, room.right() - width)
+        self.setGeometry(max(room.left(), left), max(room.top(), min(top, room.bottom() - height)), width, height)
+
+    def close_if_left(self) -> None:
+        """Close if the keyboard has gone elsewhere, or else the pointer, or if the term is no longer on show."""
+        if self._has_keyboard:
+            is_wanted = self._window.focusWidget() is self
+        else:
+            pointer = self._window.mapFromGlobal(QCursor.pos())
+            is_wanted = self.geometry().contains(pointer) or self._area.adjusted(-REACH, -REACH, REACH, REACH).contains(pointer)
+        if not (is_wanted and isValid(self._source) and self._source.isVisible()):
+            self._close()
+
+    def _close(self) -> None:
+        before, self._focus_before, self._has_keyboard = self._focus_before, None, False
+        if before is not None and self._window.focusWidget() is self and isValid(before):
+            before.setFocus(Qt.FocusReason.PopupFocusReason)
+        self._watch.stop()
+        self.hide()
+
+    def _follow(self) -> None:
+        self._close()
+        if self._lead is not None:
+            self._lead.follow()
+
+    def event(self, event: QEvent) -> bool:
+        if (
+            event.type() == QEvent.Type.ShortcutOverride
+            and isinstance(event, QKeyEvent)
+            and event.key() in (Qt.Key.Key_Escape, *PRESS_KEYS)
+        ):
+            # Otherwise a shortcut of the window would get the key.
+            event.accept()
+            return True
+        return super().event(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Return follows the link, Escape closes."""
+        if event.key() in PRESS_KEYS:
+            self._follow()
+        elif event.key() == Qt.Key.Key_Escape:
+            self._close()
+        else:
+            super().keyPressEvent(event)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """A click was probably meant for what the card covers."""
+        self._close()

@@ -1,0 +1,50 @@
+"""Adds the glossary to the Help menu and its terms to the palette, and leads from a term's card to its lesson."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from PySide6.QtCore import QRect
+
+from kafkalab.lessons.glossary import GlossaryTerm, glossary, glossary_page
+from kafkalab.ui.features.glossary.card import REACH, WIDTH, TermLead, card_of
+from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.language import LANGUAGES, current_language, tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.term_places import TermAsked, TermGuide, show_term
+
+
+def install(context: WindowContext) -> None:
+    """A card is built when it is first needed."""
+    TermGuide(context.window).asked.connect(partial(_show_card, context))
+    context.palette_sources.append(partial(_concepts, context))
+    page = glossary_page(current_language())
+    context.registry.add(Action("help.glossary", tr("Glossary"), lambda: context.help_requested.emit(page), menu="Help", order=10))
+
+
+def _show_card(context: WindowContext, asked: TermAsked) -> None:
+    window = asked.widget.window()
+    if (term := glossary(current_language()).get(asked.term_id)) is not None:
+        # A modal dialog would stay in the way of what the link opens.
+        card_of(window).explain(term, None if window.isModal() else _lead(context, term), asked)
+
+
+def _lead(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
+    if term.page:
+        return TermLead(tr("More in the manual"), partial(context.help_requested.emit, term.page))
+    return None
+
+
+def _concepts(context: WindowContext) -> Iterator[PaletteEntry]:
+    """A term is found by its words in every language: Korean texts about Kafka use both."""
+    for term in glossary(current_language()).values():
+        words = tuple(one for language in (current_language(), *LANGUAGES) for one in glossary(language)[term.id].words)
+        yield PaletteEntry(term.name, tr("concept"), partial(_explain, context, term.id), concept=words)
+
+
+def _explain(context: WindowContext, term_id: str) -> None:
+    """Where the palette was."""
+    window = context.window
+    show_term(window, term_id, QRect((window.width() - WIDTH) // 2 + REACH, context.stage.y(), 0, 0), focus=True)

@@ -1,0 +1,243 @@
+"""The tour of one minute, on the user's own cluster. It kills a broker only when asked, and restarts it however the tour ends."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from enum import IntEnum
+from functools import partial
+from math import ceil
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QDockWidget, QPushButton, QWidget
+
+from kafkalab.engine.client.configs import broker_value
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.command_gateway import CommandResult
+from kafkalab.ui.features.map.cluster_view import ClusterView
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.states import HealthLevel, NodeState
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.widgets.basic import DOCK_PADDING, LinkLabel, announce, label, set_role
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
+
+WIDTH: Final = 300
+PROSE_HEIGHT: Final = 210
+"""Room for the longest text, so that the buttons stay in their places."""
+SESSION_TIMEOUT: Final = "broker.session.timeout.ms"
+
+
+class TourStop(IntEnum):
+    """In their order."""
+
+    CONTROLLERS = 1
+    BROKERS = 2
+    KILL = 3
+    FAILOVER = 4
+    CLIENTS = 5
+
+
+class TourWords(NamedTuple):
+    """What the panel shows now."""
+
+    title: str
+    text: str
+    row: str = ""
+    """The row of the map that gets a ring."""
+    button: str = ""
+    deed: Callable[[], object] = str
+    remark: str = ""
+
+
+def spare_broker(cluster: ClusterModel) -> Node | None:
+    """A broker whose kill shows a failover: one that leads, while another broker and a majority of the controllers remain."""
+    brokers, controllers = cluster.brokers, sum(node.is_controller for node in cluster.nodes.values())
+    if cluster.health.level is not HealthLevel.HEALTHY or len(brokers) < 2:
+        return None
+    middle = len(brokers) // 2
+    return next((one for one in (*brokers[middle:], *brokers[:middle]) if one.leads and (controllers > 2 or not one.is_controller)), None)
+
+
+class Tour(QDockWidget):
+    """A panel at the right. It is deleted when the tour ends."""
+
+    ended = Signal()
+
+    def __init__(self, context: WindowContext, view: ClusterView) -> None:
+        super().__init__(tr("Tour"), context.window)
+        self._context, self._view = context, view
+        self.stop = TourStop.CONTROLLERS
+        self._killed: list[int] = []  # during the tour, and not restarted since
+        self._has_killed = self._is_over = False
+        self._session_ms = 0  # until the cluster has answered
+        self._words = TourWords("", "")
+        self._count, self.title = label("", "muted"), label("", "title", wrap=True)
+        self.text, self.remark = label(wrap=True, selectable=True), label("", "muted", wrap=True)
+        self.text.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self.button, self.next, self.leave = QPushButton(), QPushButton(), LinkLabel(tr("Leave the tour"))
+        self.button.setProperty("role", "primary")
+        self.button.clicked.connect(lambda: self._words.deed())
+        self.next.clicked.connect(self._go_on)
+        self.leave.clicked.connect(self.end)
+        body = QWidget()
+        set_background(body, "panel")
+        head, buttons = hbox(self._count, STRETCH, self.leave), hbox(self.button, STRETCH, self.next)
+        prose = QWidget(minimumHeight=PROSE_HEIGHT)
+        vbox(self.title, self.text, self.remark, STRETCH, on=prose, margins=0, spacing=10)
+        vbox(head, prose, buttons, STRETCH, on=body, margins=DOCK_PADDING, spacing=10)
+        body.setFixedWidth(WIDTH)
+        self.setWidget(body)
+        self.setTitleBarWidget(QWidget())
+        self.setFeatures(QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
+        self.setObjectName("dock.tour")
+        self.setAccessibleName(tr("Tour"))
+        context.window.addDockWidget(Qt.DockWidgetArea.RightDockWidgetArea, self)
+        context.changed.connect(self._refresh)
+        context.gateway.finished.connect(self._finished)
+        context.closing.connect(self._remove)
+        self.show()
+        self._enter(TourStop.CONTROLLERS)
+
+    def end(self) -> None:
+        """Leave the tour. A kill that is still under way is undone when it has happened."""
+        self._is_over = True
+        self.hide()
+        self._view.set_ringed_row("")
+        self._restart()
+        if not any(command.name == "kill" for command in self._context.gateway.under_way):
+            self._remove()
+
+    def _remove(self) -> None:
+        self._is_over = True
+        self._context.window.removeDockWidget(self)
+        self.ended.emit()
+        self.deleteLater()
+
+    def _restart(self) -> None:
+        while self._killed:
+            self._context.player.go_live()
+            self._context.gateway.do(call("restart", self._killed.pop()))
+
+    def _finished(self, result: CommandResult) -> None:
+        """The user may as well kill and restart with the menus or the palette."""
+        name, node_id = result.command.name, result.command.link.node_id
+        if result.ok and name == "kill" and node_id not in self._killed:
+            self._killed.append(node_id)
+            self._has_killed = True
+        elif result.ok and name == "restart" and node_id in self._killed:
+            self._killed.remove(node_id)
+        if self._is_over:
+            self.end()
+        else:
+            self._refresh()
+
+    def _go_on(self) -> None:
+        if self.stop is TourStop.CLIENTS:
+            self.end()
+        else:
+            self._enter(TourStop.CLIENTS if self.stop is TourStop.KILL and not self._has_killed else TourStop(self.stop + 1))
+
+    def _enter(self, stop: TourStop) -> None:
+        self.stop, context = stop, self._context
+        context.player.go_live()
+        context.show_page(CLUSTER, "failover" if stop is TourStop.FAILOVER else "main")
+        if stop is TourStop.KILL and (broker := spare_broker(context.cluster)) is not None:
+            # Without an answer the wait has no countdown.
+            Query(context, self, str).ask(partial(broker_value, broker=broker.node_id, name=SESSION_TIMEOUT), self._take_session)
+        elif stop is TourStop.CLIENTS:
+            self._restart()
+        self._refresh()
+        self.next.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def _take_session(self, value: str) -> None:
+        self._session_ms = int(value) if value.isdecimal() else 0
+
+    def _refresh(self) -> None:
+        if self._is_over:
+            return
+        before, words = self._words, self._words_now()
+        self._words = words
+        self._count.setText(tr("Tour · {number} of {total}").format(number=int(self.stop), total=len(TourStop)))
+        self.title.setText(words.title)
+        self.text.setText(words.text)
+        self.remark.setText(words.remark)
+        self.remark.setVisible(bool(words.remark))
+        if not words.button and self.button.hasFocus():
+            self.next.setFocus(Qt.FocusReason.OtherFocusReason)
+        self.button.setText(caption(words.button))
+        self.button.setVisible(bool(words.button))
+        self.next.setText(tr("Finish") if self.stop is TourStop.CLIENTS else tr("Next"))
+        set_role(self.next, "" if words.button or words.remark else "primary")
+        self._view.set_ringed_row(words.row)
+        if words.text != before.text:
+            announce(self, f"{words.title}. {words.text}")
+
+    # --- words ---------------------------------------------------------------------------------
+
+    def _words_now(self) -> TourWords:
+        match self.stop:
+            case TourStop.CONTROLLERS:
+                text = tr(
+                    "The hexagons are the controllers. They hold none of your records: they watch the brokers, and decide which of them"
+                    " leads each partition. The outlined one is active, and any others are ready to take over."
+                )
+                return TourWords(tr("What is on the map"), text, "controllers")
+            case TourStop.BROKERS:
+                return self._of_brokers()
+            case TourStop.KILL:
+                return self._of_kill()
+            case TourStop.FAILOVER:
+                text = tr(
+                    "Each row is a partition, and each band the time in which one broker led it. In a gap the partition had no leader,"
+                    " and its clients had to wait. Next restarts the broker."
+                )
+                return TourWords(tr("See the failover"), text)
+        text = tr(
+            "Below the brokers are the clients, with a line for each connection. Yours appears there too: any Kafka client can connect to"
+            " {address}.\n\nWords with a dotted line explain themselves when the pointer rests on them, and Learn has the lessons."
+        ).format(address=self._context.bootstrap.partition(",")[0])
+        is_coming = any(one.state is not NodeState.IN_SERVICE for one in self._context.cluster.brokers)
+        remark = tr("The broker is starting again, and will copy what it has missed.") if self._has_killed and is_coming else ""
+        connect = self._context.registry["clients.connect"].trigger
+        return TourWords(tr("Connect your client"), text, "clients", tr("Connect a client…"), connect, remark)
+
+    def _of_brokers(self) -> TourWords:
+        text = tr(
+            "The cards are the brokers, which store the records. Each chip is one replica of a partition: ★ is its leader, which takes"
+            " the writes, and ● is a copy that is in sync."
+        )
+        words, start = TourWords(tr("Brokers and replicas"), text, "brokers"), self._context.registry["traffic.start"]
+        if self._context.cluster.partition_count or not start.isEnabled():
+            return words
+        return words._replace(button=tr("Start sample traffic"), deed=start.trigger, remark=tr("There is no topic yet."))
+
+    def _of_kill(self) -> TourWords:
+        cluster, gateway = self._context.cluster, self._context.gateway
+        killed = next((node for one in self._killed if (node := cluster.nodes.get(one)) is not None and node.is_broker), None)
+        if killed is not None:
+            return self._of_killed(killed)
+        if (broker := spare_broker(cluster)) is None:
+            text = tr("A failover needs a healthy cluster with a topic and a broker to spare. This one is not so now, and is left alone.")
+            return TourWords(tr("Kill a broker"), text)
+        text = tr("Kill {node}, as a crash would, and watch the stars on its card. The tour restarts it afterwards.")
+        is_asked = any(command.name == "kill" for command in gateway.under_way)
+        button = "" if is_asked else tr("Kill {node}").format(node=broker.name)
+        kill = partial(gateway.do, call("kill", broker.node_id))
+        return TourWords(tr("Kill a broker"), text.format(node=broker.name), "brokers", button, kill)
+
+    def _of_killed(self, node: Node) -> TourWords:
+        if node.is_down and node.fenced_at_ms >= node.since_ms:
+            text = tr(
+                "No heartbeat came, so the controller gave up on {node}. Its stars have moved to replicas that were in sync, and the"
+                " clients follow by themselves."
+            )
+            return TourWords(tr("The stars have moved"), text.format(node=node.name), "brokers")
+        text = tr("The partitions that it led can be neither read nor written. The controller does not know yet: it waits for a heartbeat.")
+        left_s = ceil((node.since_ms + self._session_ms - self._context.cluster.now_ms) / 1000)
+        remark = tr("It gives up in about {seconds} s ({setting}).") if left_s > 0 else tr("It gives up after {setting}.")
+        return TourWords(tr("The broker is dead"), text, "brokers", remark=remark.format(seconds=left_s, setting=SESSION_TIMEOUT))

@@ -1,0 +1,142 @@
+"""Finds the glossary's terms in the window's own labels, and keeps their places in the text.
+
+``tr`` marks a label before any value is filled in. So a text from outside, such as a topic named "leader", is never a term.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.texts import Translatable
+from kafkalab.lessons.glossary import ENGLISH, glossary
+
+LABEL_WORDS_MAX: Final = 6
+"""A longer text is prose, in which dotted lines would only distract."""
+_PLACEHOLDER: Final = r"\{[^}]*\}"
+_WORD: Final = re.compile(rf"{_PLACEHOLDER}|\w+(?:[.'-]\w+)*")
+_NAMED: Final = frozenset({"broker", "controller", "topic", "partition", "group", "client", "producer", "transaction"})
+"""Before a placeholder or a number these words are part of a name: ``broker 2``."""
+_EVERYDAY: Final = frozenset(
+    {"Keys", "New keys", "Header row", "No header", "Log in with {protocol}", "lost its leader", "{loss:g} % lost", "{span} behind"}
+)
+"""Labels that have the word of a term in another sense."""
+
+
+class TermSpan(NamedTuple):
+    """Where a term stands in a text."""
+
+    id: str
+    start: int
+    end: int
+
+    def moved(self, distance: int) -> TermSpan:
+        return TermSpan(self.id, self.start + distance, self.end + distance)
+
+
+class TermedText(str):
+    """A text with terms. They survive :meth:`format`, ``+`` and :func:`join_terms`; ``str(text)`` and an f-string lose them."""
+
+    __slots__ = ("kind", "spans")
+
+    spans: tuple[TermSpan, ...]
+    kind: type[str]
+    """The class whose ``format`` fills in the template."""
+
+    def format(self, /, *args: object, **values: object) -> str:
+        kind = self.kind
+        spans = [span.moved(len(kind(self[: span.start]).format(*args, **values)) - span.start) for span in self.spans]
+        return _termed(kind(self).format(*args, **values), spans)
+
+    def __add__(self, other: str) -> str:
+        return join_terms((self, other), "")
+
+    def __radd__(self, other: str) -> str:
+        return join_terms((other, self), "")
+
+
+def _termed(text: str, spans: Iterable[TermSpan]) -> str:
+    if not (kept := tuple(spans)):
+        return text
+    made = TermedText(text)
+    made.spans = kept
+    made.kind = text.kind if isinstance(text, TermedText) else str if isinstance(text, Translatable) else type(text)
+    return made
+
+
+def spans_of(text: object) -> tuple[TermSpan, ...]:
+    """The terms of a text; none unless it is marked."""
+    return text.spans if isinstance(text, TermedText) else ()
+
+
+def unmarked(text: str) -> str:
+    """A text or template without its terms."""
+    return text.kind(text) if isinstance(text, TermedText) else text
+
+
+def join_terms(parts: Iterable[str], separator: str) -> str:
+    """Like ``separator.join``, but the parts keep their terms. Empty parts are left out."""
+    texts, at = [part for part in parts if part], 0
+    spans: list[TermSpan] = []
+    for part in texts:
+        spans += [span.moved(at) for span in spans_of(part)]
+        at += len(part) + len(separator)
+    return _termed(separator.join(texts), spans)
+
+
+def as_term(text: str, term_id: str) -> str:
+    """A whole text as a certain term, where its words alone would mean another. An empty id makes it no term."""
+    return _termed(str(text), [TermSpan(term_id, 0, len(text))] if term_id in glossary() else ())
+
+
+def with_terms(english: str, translated: str = "", language: str = ENGLISH) -> str:
+    """A label of ours, marked if it has terms. The English words decide which those are."""
+    text = translated or english
+    spans = list(_find(english))
+    if text == english or not spans:
+        return _termed(text, spans)
+    if spans[0].end - spans[0].start == len(english):
+        return _termed(text, [TermSpan(spans[0].id, 0, len(text))])
+    return _termed(text, _find_again([span.id for span in spans], text, language))
+
+
+def _phrase(words: str) -> str:
+    return words.lower().removesuffix("s")
+
+
+@cache
+def _ids() -> Mapping[str, str]:
+    return {_phrase(words): term.id for term in glossary().values() for words in term.words}
+
+
+def _find(english: str) -> Iterator[TermSpan]:
+    """From left to right, the longest term first."""
+    words = list(_WORD.finditer(english))
+    if len(words) > LABEL_WORDS_MAX or english in _EVERYDAY or english.endswith((".", "…", "?")):
+        return
+    first = 0
+    while first < len(words):
+        for end in range(len(words), first, -1):
+            if term_id := _ids().get(_phrase(english[words[first].start() : words[end - 1].end()])):
+                if term_id not in _NAMED or not re.match(r" [{\d]", english[words[end - 1].end() :]):
+                    yield TermSpan(term_id, words[first].start(), words[end - 1].end())
+                first = end - 1
+                break
+        first += 1
+
+
+def _find_again(ids: list[str], translated: str, language: str) -> Iterator[TermSpan]:
+    """The places of terms in a translation."""
+
+    def blank(found: re.Match[str]) -> str:
+        return "\0" * len(found[0])
+
+    left = re.sub(rf"{_PLACEHOLDER}|\(&.\)", blank, translated)
+    for term_id in ids:
+        words = sorted((*glossary(language)[term_id].words, *glossary()[term_id].words), key=len, reverse=True)
+        found = next(filter(None, (re.search(re.escape(one), left, re.IGNORECASE) for one in words if one.lower() in left.lower())), None)
+        if found is not None:
+            yield TermSpan(term_id, *found.span())
+            left = left[: found.start()] + blank(found) + left[found.end() :]

@@ -1,0 +1,150 @@
+"""Terms on the pages and in the palette, and the tour."""
+
+from __future__ import annotations
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QCursor, QHelpEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QWidget
+from pytestqt.qtbot import QtBot
+
+from kafkalab.ui.features.glossary.card import TermCard, card_of
+from kafkalab.ui.features.map.tour import Tour, TourStop, spare_broker
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.manual import ManualDialog
+from kafkalab.ui.shell.stage import GROUP, TOPIC, TOPICS
+from kafkalab.ui.widgets.term_places import TermPlaces
+from tests.support.window import telemetry_samples as samples
+from tests.support.window.accessibility import obstacles
+from tests.support.window.pictures import map_of
+from tests.ui.window.fakes import NotingHost
+from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+def dotted(root: QWidget) -> dict[str, tuple[QWidget, QPoint]]:
+    """The terms that have a dotted line, each with a place."""
+    root.window().grab()
+    shown = [(widget, one) for one in root.findChildren(TermPlaces) if isinstance(widget := one.parent(), QWidget) and widget.isVisible()]
+    return {term: (widget, area.center()) for widget, places in shown for term, area in places.dotted.items()}
+
+
+def rest_on(widget: QWidget, point: QPoint) -> TermCard:
+    QCursor.setPos(widget.mapToGlobal(point))
+    QApplication.sendEvent(widget, QHelpEvent(QEvent.Type.ToolTip, point, widget.mapToGlobal(point)))
+    return card_of(widget.window())
+
+
+def test_terms_of_pictures_heads_and_facts_explain_themselves(window: MainWindow) -> None:
+    assert {"controller", "broker", "leader", "isr", "active-controller", "voter"} <= dotted(map_of(window)).keys()
+    assert {"broker", "partition", "active-controller"} <= dotted(window.stage.head).keys()
+    window.selection.select(Link.replica("orders", 0, 1))
+    assert {"isr", "leader-epoch", "high-watermark", "min-insync-replicas"} <= dotted(window.inspector).keys()
+
+    window.show_link(Link.place(TOPICS))
+    card = rest_on(*dotted(window.context.content(TOPICS))["under-replicated"])
+    assert card.isVisible() and card.term is not None and card.term.name == "Under-replicated"
+    assert window.rect().contains(card.geometry())
+    QCursor.setPos(card.mapToGlobal(card.rect().center()))
+    card.close_if_left()
+    assert card.isVisible()
+    QCursor.setPos(window.mapToGlobal(window.rect().bottomLeft()))
+    card.close_if_left()
+    assert not card.isVisible()
+
+
+def test_a_topic_that_is_named_like_a_term_is_none(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:
+    cluster.create_topic(samples.TopicSpec("tombstone", 1, 1))
+    window.apply(cluster.feed(model))
+    assert any(row.topic.name == "tombstone" for card in map_of(window).grab() and map_of(window).places.cards for row in card.rows)
+    assert "tombstone" not in dotted(window)
+    window.show_link(Link.topic("tombstone"))
+    for tab in ("partitions", "details"):
+        window.context.show_page(TOPIC, tab)
+        assert window.stage.head.title.whole_text() == "tombstone" and "tombstone" not in dotted(window)
+
+
+def test_the_palette_finds_concepts_after_things(window: MainWindow) -> None:
+    palette, card = window.palette_panel, card_of(window)
+
+    def first(query: str) -> tuple[str, str]:
+        window.open_palette()
+        palette.field.setText(query)
+        entry = palette.model.entry(palette.model.preselected)
+        assert entry is not None
+        return entry.title, entry.kind
+
+    assert [first(query)[0] for query in ("watermark", "commit", "HW", "리밸런스", "linger.ms")] == [
+        "High watermark",
+        "Commit",
+        "High watermark",
+        "Rebalance",
+        "Linger",
+    ]
+    assert first("broker")[1] != "concept" and first("principal") == ("Principal", "concept")
+    QTest.keyClick(palette.field, Qt.Key.Key_Return)
+    card.close_if_left()
+    assert card.isVisible() and window.focusWidget() is card and card.link.text() == "More in the manual"
+    QTest.keyClick(card, Qt.Key.Key_Return)
+    manual = window.findChild(ManualDialog)
+    assert not card.isVisible() and manual is not None and manual.browser.source().fileName() == "authentication.md"
+
+
+def start_tour(window: MainWindow) -> Tour:
+    window.registry["help.tour"].trigger()
+    tour = window.findChild(Tour)
+    assert tour is not None and not window.registry["help.tour"].isEnabled()
+    return tour
+
+
+def test_the_tour_shows_a_failover_and_restarts_the_broker(
+    qtbot: QtBot, model: ClusterModel, make_window: MakeWindow, host: NotingHost
+) -> None:
+    cluster = samples.running(model)
+    window = make_window()
+    window.context.show_page(GROUP)
+    tour = start_tour(window)
+    assert "hexagons are the controllers" in tour.text.text() and map_of(window).isVisible() and map_of(window).ringed_row == "controllers"
+    assert not obstacles(tour)
+    tour.next.click()
+    tour.next.click()
+    assert tour.button.text() == "Kill broker 2" and not host.asked
+    cluster.kill(2)
+    window.apply(cluster.feed(model))
+    tour.button.click()
+    qtbot.waitUntil(lambda: tour.title.text() == "The broker is dead", timeout=60_000)
+    cluster.run(model, 15_000)
+    window.refresh()
+    assert tour.title.text() == "The stars have moved" and "gave up on broker 2" in tour.text.text()
+    tour.next.click()
+    assert window.stage.tab.key == "failover" and host.asked == [("kill", 2)]
+    tour.next.click()
+    assert tour.stop is TourStop.CLIENTS and "127.0.0.1:9092." in tour.text.text()
+    tour.next.click()
+    qtbot.waitUntil(lambda: not window.gateway.under_way, timeout=60_000)
+    assert host.asked == [("kill", 2), ("restart", 2)] and window.registry["help.tour"].isEnabled() and not map_of(window).ringed_row
+
+
+def test_leaving_the_tour_undoes_a_kill_that_is_under_way(
+    qtbot: QtBot, model: ClusterModel, make_window: MakeWindow, host: NotingHost
+) -> None:
+    samples.running(model)
+    tour = start_tour(make_window())
+    for button in (tour.next, tour.next, tour.button, tour.leave):
+        button.click()
+    qtbot.waitUntil(lambda: host.asked == [("kill", 2), ("restart", 2)], timeout=60_000)
+
+
+def test_the_tour_spares_a_cluster_that_would_not_fail_over(model: ClusterModel) -> None:
+    cluster = samples.running(model)
+    for node in model.nodes.values():
+        node.is_controller = node.node_id == 2
+    assert spare_broker(model) is model.nodes[3]
+    cluster.kill(1)
+    cluster.run(model, 1_000)
+    assert spare_broker(model) is None
