@@ -21,7 +21,7 @@ from kafkalab.lessons.text import Text, plain
 from kafkalab.lessons.view import LessonView, Phase, StepView
 
 WIDTH_MAX: Final = 100
-HELP: Final = "Type hint, do (it is done for you), tools, python, quit, or an order such as kill 1."
+HELP: Final = "Type hint, do (it is done for you), tools, python, quit, an order (kill 1), or show and a reading (show isr orders-0)."
 QUIT: Final = "quit"
 
 Say = Callable[[str], None]
@@ -160,6 +160,10 @@ def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[
         printer.text(f"Type a number from 1 to {len(step.choices)}." if view.phase is Phase.ASKING else HELP)
     else:
         try:
-            play.give(line)
+            if line.split()[0] == "show":
+                printer.text(play.read(line.removeprefix("show")))
+            else:
+                play.give(line)
+                printer.text("" if play.view.problem else "OK")
         except ValueError as e:
             printer.text(f"{e} {HELP}")

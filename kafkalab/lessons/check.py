@@ -9,6 +9,7 @@ from contextlib import closing
 from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import joined
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.play import LOOK_INTERVAL_S, WAIT_TIMEOUT_S, LessonPlay
@@ -36,7 +37,7 @@ def prove(lesson: Lesson, stage: LessonStage, on_change: Callable[[LessonView], 
                 play.next()
         except (Violated, HostError) as e:
             place = f"step {play.step.id} (line {play.step.line})" if is_set_up else "set-up"
-            raise Violated(f"{place}: {e}") from None
+            raise Violated(joined((place, e), ": ")) from None
 
 
 def _prove_step(play: LessonPlay, ending: threading.Event) -> None:
@@ -93,7 +94,7 @@ def _described(play: LessonPlay, conditions: Sequence[Condition]) -> str:
 
 def _prove_no_problem(play: LessonPlay) -> None:
     if play.view.problem:
-        raise Violated(f"an order has failed: {play.view.problem}")
+        raise Violated(joined(("an order has failed", play.view.problem), ": "))
 
 
 def _prove_no_surprise(play: LessonPlay, when: str) -> None:

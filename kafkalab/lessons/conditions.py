@@ -83,10 +83,10 @@ def _read_comparison(words: Sequence[Phrase], names: Names) -> LessonComparison:
         raise ValueError(text.format(signs=" ".join(SIGNS)))
     reading, sign, wanted = read_reading(words[:-2], names), str(words[-2]), words[-1]
     if wanted.is_fixed:
-        word, valid = str(wanted), QUANTITIES[reading.name].words if reading.name in QUANTITIES else ()
+        word, valid = str(wanted), () if reading.is_remembered else QUANTITIES[reading.name].words
         if valid and word not in (*valid, NONE):
             raise unknown_word(word, valid)
-        if word in names:
+        if word in names and word not in valid:
             raise ValueError(translatable("Write a remembered value in braces: {name}").format(name=f"{{{word}}}"))
         if sign in _ORDERINGS and as_number(word) is None:
             raise ValueError(translatable("'{word}' is not a number.").format(word=word))

@@ -104,7 +104,9 @@ class ClusterObserver:
         self._answers: dict[Hashable, Any] = {}
         self._asked_s: dict[Hashable, float] = {}
         access = stage.cluster.access
-        self._client = KafkaClient(access.bootstrap_servers, CLIENT_ID, timeout_s=ANSWER_TIMEOUT_S, security=access.security)
+        self._client = KafkaClient(
+            access.bootstrap_servers, CLIENT_ID, timeout_s=ANSWER_TIMEOUT_S, cancel=stage.roster.closed, security=access.security
+        )
 
     def look(self, *, is_exact: bool = False) -> Facts:
         """The present moment.

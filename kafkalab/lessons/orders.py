@@ -4,21 +4,21 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.engine.cluster.command import Call
+from kafkalab.engine.cluster.command import Call, Kind
 from kafkalab.engine.cluster.commands import COMMANDS
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
-from kafkalab.lessons.quantities import QUANTITIES
 from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situation, read_reading, read_words
 from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
 from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
 
 SECONDS_MAX: Final = 600
+NUMBER_MAX: Final = 1e12
 _BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values())}
 _NAME: Final = re.compile(r"[a-z][a-z0-9_-]*")
 
@@ -77,7 +77,7 @@ def read_order(line: str, names: set[str]) -> LessonOrder:
     if verb == "remember":
         if len(words) < 4 or str(words[2]) != "=" or not _NAME.fullmatch(name := str(words[1])):
             raise ValueError(translatable("Write this as: {usage}").format(usage="remember name = QUANTITY"))
-        if name in (*QUANTITIES, NEW, NONE):
+        if name in (NEW, NONE):
             raise ValueError(translatable("'{name}' is a word of the vocabulary. Choose another name.").format(name=name))
         order = RememberOrder(name, read_reading(words[3:], names))
         names.add(name)
@@ -100,6 +100,12 @@ def read_seconds(word: str) -> float:
 def _read_call(words: Sequence[str], *, checks_values: bool) -> Call:
     """:param checks_values: False while stand-ins take the place of some."""
     call = _BY_VERB[words[0]].read(words[1:])
+    for parameter in call.command.parameters:
+        value = call.values[parameter.name]
+        # An order also takes config=x as its settings, and nan as a number.
+        is_text = parameter.kind is Kind.SETTINGS and not isinstance(value, Mapping) and (value is not None or parameter.is_needed)
+        if is_text or (isinstance(value, float) and not abs(value) < NUMBER_MAX):
+            raise ValueError(translatable("Write this as: {usage}").format(usage=call.command.usage))
     if call.name in CLIENT_ORDERS:
         check_client_order(call)
     elif call.name == "alter_brokers":

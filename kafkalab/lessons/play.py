@@ -20,7 +20,7 @@ from kafkalab.lessons.facts import ClusterObserver, Facts
 from kafkalab.lessons.lesson import Countdown, Lesson, LessonStep, Surprise, fill
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, RememberOrder, WaitOrder, read_order
 from kafkalab.lessons.quantities import Value
-from kafkalab.lessons.readings import Situation
+from kafkalab.lessons.readings import Situation, as_text, read_reading, read_words
 from kafkalab.lessons.stage import LessonStage
 from kafkalab.lessons.text import plain
 from kafkalab.lessons.view import LessonView, Phase, StepView
@@ -128,6 +128,15 @@ class LessonPlay:
         :raises ValueError: when it is no order.
         """
         self._attempt([read_order(line, set(self._remembered))])
+
+    def read(self, text: str) -> str:
+        """The value of a reading that the learner has typed.
+
+        :raises ValueError: when it is no reading.
+        """
+        reading = read_reading(read_words(text, self._remembered), self._remembered)
+        self._look(is_exact=True)
+        return as_text(reading.take(self.situation))
 
     def test(self) -> None:
         """Run the trial of a task, and judge it."""

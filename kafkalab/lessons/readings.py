@@ -61,12 +61,13 @@ class LessonReading:
     name: str
     arguments: tuple[Phrase, ...] = ()
     is_new: bool = False
+    is_remembered: bool = False
 
     def take(self, situation: Situation) -> Value:
         """The present value, or with ``new`` its growth."""
-        quantity = QUANTITIES.get(self.name)
-        if quantity is None:
+        if self.is_remembered:
             return situation.remembered.get(self.name)
+        quantity = QUANTITIES[self.name]
         try:
             arguments = quantity.read_arguments([argument.fill(situation) for argument in self.arguments])
             value = quantity.measure(situation.now, *arguments)
@@ -162,8 +163,9 @@ def read_reading(words: Sequence[Phrase], names: Names) -> LessonReading:
         raise ValueError(translatable("A quantity is missing, such as: leader orders-0"))
     name, arguments = str(words[is_new]), tuple(words[is_new + 1 :])
     may_be_remembered = not is_new and not arguments
+    # A remembered name hides a quantity, so that a larger vocabulary breaks no lesson.
     if may_be_remembered and name in names:
-        return LessonReading(name)
+        return LessonReading(name, is_remembered=True)
     if name not in QUANTITIES:
         raise unknown_word(name, [*QUANTITIES, *(names if may_be_remembered else ())])
     quantity = QUANTITIES[name]

@@ -201,6 +201,12 @@ def test_orders_go_on_after_a_failure_except_in_the_set_up(begin, cluster):
         begin(KILL, "~~~\nprepare: wait state 3 = paused\n~~~")
 
 
+def test_a_remembered_value_stays_and_hides_a_quantity(begin, cluster):
+    play = begin(KILL, "~~~\nprepare: remember state = state 1\n~~~")
+    play.give("kill 1")
+    assert (play.read("state"), play.read("state 1")) == ("running", "killed")
+
+
 def test_text_stays_text(begin):
     (paragraph,) = begin('## Read\n<img src="a.png"> &amp; \x1b **{state 1}** [`ISR`](term:isr) {"a": 1} {{seq}}').view.step.text
     assert paragraph.spans == (
