@@ -11,9 +11,12 @@ from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.recording.about import SCENARIO_SOURCE
 from kafkalab.engine.recording.recording import Recording
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.recording_feed import RecordingFeed
+from kafkalab.ui.features.history.panel import ScenarioPanel
+from kafkalab.ui.features.history.steps import recorded_scenario
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.attached_cluster import AttachedModel
@@ -48,7 +51,7 @@ class _RecordedHost(ForwardedCommands):
 class RecordingWindow(QObject):
     """Goes to the wanted moment as soon as it is read, unless the user has moved by then.
 
-    :param at_ms: by default the recording's failure, or else its end.
+    :param at_ms: by default the recording's failure, or else a scenario's first step, or else its end.
     """
 
     closed = Signal()
@@ -61,12 +64,16 @@ class RecordingWindow(QObject):
             model.expect_node(node.node_id, is_broker=node.is_broker, is_controller=node.is_controller, address=node.address)
         self._gateway = CommandGateway(_RecordedHost(recording), parent=self, node_name=model.node_name)
         self.window = MainWindow(model, self._gateway, settings, has_cluster=False)
+        scenario = recorded_scenario(recording) if about.source == SCENARIO_SOURCE else None
+        self.scenario_panel = None if scenario is None else ScenarioPanel(self.window.context, scenario)
+        if self.scenario_panel is not None:
+            self.window.docks.add_guide(self.scenario_panel)
         self.window.setWindowTitle(window_title(f"{path.name} – KafkaLab"))
         self.window.stage.show_page(CLUSTER, "main")
         self.window.closing.connect(self._close)
         self._recording = recording
         self._name = " · ".join(filter(None, (path.name, about.title, "" if about.has_contents else tr("without keys and values"))))
-        self._wanted_ms: float | None = at_ms or about.failure_ms or recording.end_ms
+        self._wanted_ms: float | None = at_ms or about.failure_ms or (scenario.steps[0].moment_ms if scenario else recording.end_ms)
         self.feed = RecordingFeed(recording, self.window.history, self)
         self.feed.changed.connect(self.window.apply)
         self.feed.advanced.connect(self._follow_reading)
@@ -84,6 +91,8 @@ class RecordingWindow(QObject):
             context.recording_words += " · " + tr("reading… {percent} %").format(percent=int(100 * share))
         if self._wanted_ms is not None and (history.end_ms > self._wanted_ms or not self.feed.is_reading):
             context.player.show(history.moment_of(self._wanted_ms))
+            if self.scenario_panel is not None:
+                self.scenario_panel.show_sight()
         elif not self._has_begun:
             context.player.show(history.start_ms)
         self._has_begun = True

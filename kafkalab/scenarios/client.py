@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import Record, build_batch, iter_headers, records_of
 from kafkalab.scenarios.stage import REQUEST_WITHIN_S, RETRY_S, WITHIN_S, PartitionState, Pending, ReplicaState, ScenarioStage
@@ -273,7 +274,12 @@ class PartitionClient:
         """
         lost = self.lost()
         self.stage.check(not lost, f"{self} keeps all acknowledged records; missing are {lost[:5]}")
-        self.stage.tell(f"all {len(self.acknowledged)} acknowledged records of {self} are still at their offsets")
+        self.stage.look_at(self.topic, self.index)
+        self.stage.tell(
+            translatable("all {count} acknowledged records of {partition} are still at their offsets").format(
+                count=len(set(self.acknowledged)), partition=self
+            )
+        )
 
     def check_equal(self, *node_ids: int) -> None:
         """Wait until these replicas have the same, completely committed end, and compare their records.
@@ -300,8 +306,11 @@ class PartitionClient:
         while not (equal := is_even()) and self.stage.now_s < deadline_s:
             self.stage.sleep(RETRY_S)
         self.stage.check(equal, f"the replicas of {self} become equal; they differ: {different}")
+        self.stage.look_at(self.topic, self.index)
         self.stage.tell(
-            f"the logs of {self} on brokers {', '.join(map(str, node_ids))} are equal up to offset {self.end(node_ids[0])}, epochs included"
+            translatable("the logs of {partition} on brokers {brokers} are equal up to offset {end}, epochs included").format(
+                partition=self, brokers=", ".join(map(str, node_ids)), end=self.end(node_ids[0])
+            )
         )
 
 

@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.scenarios.client import PartitionClient
 from kafkalab.scenarios.replication import TOPIC, one_topic
 from kafkalab.scenarios.scenario import Scenario
-from kafkalab.scenarios.stage import ScenarioStage, Setup
+from kafkalab.scenarios.stage import NO_RESPONSE, ScenarioStage, Setup
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import OffsetCommitRequest, OffsetFetchRequest
@@ -25,15 +26,22 @@ def truncated_commit(stage: ScenarioStage) -> None:
     _commit(stage, first, 10)
     offsets = PartitionClient(stage, OFFSETS_TOPIC)
     stage.wait(lambda: offsets.isr == {1, 2, 3}, "all brokers have the group's offsets")
-    stage.tell(f"broker {first} coordinates the group, which has committed offset 10")
+    stage.look_at(OFFSETS_TOPIC, 0)
+    stage.tell(translatable("broker {first} coordinates the group, which has committed offset 10").format(first=first))
     stage.isolate(first)
     pending = stage.send(first, ApiKey.OFFSET_COMMIT, 8, _commit_body(20), 30.0)
     stage.wait(lambda: offsets.end(first) > max(offsets.end(other) for other in {1, 2, 3} - {first}), "only the coordinator has the record")
-    stage.tell(f"broker {first} is isolated from all other nodes; a commit of offset 20 is only in its own log")
+    stage.tell(
+        translatable("broker {first} is isolated from all other nodes; a commit of offset 20 is only in its own log").format(first=first)
+    )
     second = offsets.wait_leader(*({1, 2, 3} - {first}))
     for offset in (11, 12, 13):
         _commit(stage, second, offset)
-    stage.tell(f"broker {second} coordinates the group, which has committed 11, 12 and 13; its log is now longer than broker {first}'s")
+    stage.tell(
+        translatable(
+            "broker {second} coordinates the group, which has committed 11, 12 and 13; its log is now longer than broker {first}'s"
+        ).format(second=second, first=first)
+    )
     stage.heal()
     stage.wait(lambda: pending.is_done, "the former coordinator answers, or closes the connection", 35.0)
     answer = None if pending.response is None else Errors(pending.response.topics[0].partitions[0].error_code)
@@ -41,13 +49,17 @@ def truncated_commit(stage: ScenarioStage) -> None:
     offsets.wait_isr(1, 2, 3)
     told = _committed(stage, second)
     stage.check(told == 13, f"the group's offset is 13, the last acknowledged one, not {told}")
-    stage.tell(f"broker {first} is back and has truncated its log; the commit of 20 got {'no response' if answer is None else answer.name}")
+    stage.tell(
+        translatable("broker {first} is back and has truncated its log; the commit of 20 got {answer}").format(
+            first=first, answer=NO_RESPONSE if answer is None else answer.name
+        )
+    )
     offsets.check_equal(1, 2, 3)
     stage.stop(second)
     third = offsets.wait_leader(*({1, 2, 3} - {second}))
     told = _committed(stage, third)
     stage.check(told == 13, f"the next coordinator also returns offset 13, not {told}")
-    stage.tell(f"broker {third} coordinates the group now, and also returns 13")
+    stage.tell(translatable("broker {third} coordinates the group now, and also returns 13").format(third=third))
 
 
 def coordinator(stage: ScenarioStage) -> int:
@@ -104,9 +116,12 @@ def _committed(stage: ScenarioStage, node_id: int) -> int:
 SCENARIOS: Final = (
     Scenario(
         "R19",
-        "A group coordinator is isolated during an offset commit, whose record is later truncated",
+        translatable("A group coordinator is isolated during an offset commit, whose record is later truncated"),
         "KAFKA-20634",
-        "The commit is not acknowledged, although the log grows past its offset again; later coordinators know all acknowledged offsets.",
+        translatable(
+            "The commit is not acknowledged, although the log grows past its offset again; "
+            "later coordinators know all acknowledged offsets."
+        ),
         truncated_commit,
         Setup(config={"min.insync.replicas": 2}),
     ),

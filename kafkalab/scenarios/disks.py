@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.engine.telemetry.events import LogRecovered
@@ -25,7 +26,12 @@ def full_directory(stage: ScenarioStage) -> None:
     stage.check(0 < len(second) < 4, f"a broker places partitions in all its log directories; the second one has {sorted(second)}")
     gone = [partition for partition in partitions if partition.index in second]
     stay = [partition for partition in partitions if partition.index not in second]
-    stage.tell(f"broker 1 leads four partitions; {', '.join(map(str, gone))} are in its second log directory")
+    stage.look_at(TOPIC)
+    stage.tell(
+        translatable("broker 1 leads four partitions; {partitions} are in its second log directory").format(
+            partitions=", ".join(map(str, gone))
+        )
+    )
     stage.fill_disk(1, 2)
     written = gone[0].put(1, gone[0].values(1))
     stage.check(
@@ -34,7 +40,7 @@ def full_directory(stage: ScenarioStage) -> None:
     )
     for partition in gone:
         partition.wait_leader(2)
-    stage.tell("that directory is full: a record gets KAFKA_STORAGE_ERROR (56), and broker 2 leads the partitions there")
+    stage.tell(translatable("that directory is full: a record gets KAFKA_STORAGE_ERROR (56), and broker 2 leads the partitions there"))
     for partition in stay:
         partition.write(2)
         stage.check(
@@ -44,14 +50,14 @@ def full_directory(stage: ScenarioStage) -> None:
     for partition in gone:
         partition.write(2)
     stage.check(stage.is_alive(1) and not stage.is_fenced(1), "a broker with a working directory keeps running")
-    stage.tell("broker 1 keeps running, and leads the partitions in its first directory")
+    stage.tell(translatable("broker 1 keeps running, and leads the partitions in its first directory"))
     stage.break_disk(1, kind="read_only")
     stay[0].send(1, stay[0].values(1), within_s=5.0)
     stage.wait(lambda: not stage.is_alive(1), "a broker without a working directory stops")
     for partition in partitions:
         partition.wait_leader(2)
         partition.write(1)
-    stage.tell("all its disks are read-only: broker 1 has stopped, broker 2 leads all partitions")
+    stage.tell(translatable("all its disks are read-only: broker 1 has stopped, broker 2 leads all partitions"))
     stage.heal_disk(1)
     stage.restart(1)
     for partition in partitions:
@@ -102,15 +108,23 @@ def torn_tail(stage: ScenarioStage) -> None:
     for sequence in range(3, 6):
         expect(sequence)
     second = partition.state.leader_epoch
-    stage.tell(f"broker 1 has records 0 to 2 of epoch {first} and, after a restart, 3 to 5 of epoch {second}")
-    _cut_after_a_kill(stage, partition, "torn", _tear, 5)
-    _cut_after_a_kill(stage, partition, "corrupt", _corrupt, 4)
+    stage.tell(
+        translatable("broker 1 has records 0 to 2 of epoch {first} and, after a restart, 3 to 5 of epoch {second}").format(
+            first=first, second=second
+        )
+    )
+    _cut_after_a_kill(stage, partition, translatable("torn", "a batch"), _tear, 5)
+    _cut_after_a_kill(stage, partition, translatable("corrupt", "a batch"), _corrupt, 4)
     answer = epoch_end(partition, 1, first)
     stage.check(answer == (Errors.NONE, first, 3), f"epoch {first} ends at 3; the response was {answer}")
     expect(3)
     expect(6, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
     expect(4)
-    stage.tell("it knows the ends of epochs and the producer's state: sequence 3 is a duplicate, 6 leaves a gap, 4 is accepted at offset 4")
+    stage.tell(
+        translatable(
+            "it knows the ends of epochs and the producer's state: sequence 3 is a duplicate, 6 leaves a gap, 4 is accepted at offset 4"
+        )
+    )
 
 
 def _cut_after_a_kill(
@@ -128,7 +142,11 @@ def _cut_after_a_kill(
     stage.check(told == [cut_bytes], f"it reports {cut_bytes} truncated bytes, not {told}")
     values = [record.value for record in partition.read()]
     stage.check(values == [b"value-%d" % number for number in range(end)], f"all complete batches are there; the values are {values}")
-    stage.tell(f"broker 1 is killed and its last batch is {what}: it truncates {cut_bytes} bytes, and its log ends at {end}")
+    stage.tell(
+        translatable("broker 1 is killed and its last batch is {what}: it truncates {cut_bytes} bytes, and its log ends at {end}").format(
+            what=what, cut_bytes=cut_bytes, end=end
+        )
+    )
 
 
 def _log_file(stage: ScenarioStage) -> tuple[str, bytes]:
@@ -166,17 +184,21 @@ def _corrupt(stage: ScenarioStage) -> int:
 SCENARIOS: Final = (
     Scenario(
         "R22",
-        "A log directory is full, and then all are read-only",
+        translatable("A log directory is full, and then all are read-only"),
         "KIP-112, KIP-858",
-        "KAFKA_STORAGE_ERROR (56), and leadership moves. The broker continues with its other directory; without one it stops.",
+        translatable(
+            "KAFKA_STORAGE_ERROR (56), and leadership moves. The broker continues with its other directory; without one it stops."
+        ),
         full_directory,
         Setup(brokers=2, log_dirs=2),
     ),
     Scenario(
         "R23",
-        "The last batch of a log is incomplete or corrupt after a crash",
+        translatable("The last batch of a log is incomplete or corrupt after a crash"),
         "KIP-98, KAFKA-3919",
-        "The log is truncated after its last complete batch, and its leader epochs and producer state match the remaining records.",
+        translatable(
+            "The log is truncated after its last complete batch, and its leader epochs and producer state match the remaining records."
+        ),
         torn_tail,
         Setup(brokers=1, may_lose=True),
     ),

@@ -6,6 +6,7 @@ import struct
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, encode_assignment
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
@@ -150,6 +151,7 @@ class _ClassicMember:
 def changing_members(stage: ScenarioStage) -> None:
     """R20."""
     stage.create_assigned_topic(TOPIC, ((1, 2, 3), (2, 3, 1)))
+    stage.look_at(group=GROUP)
     _migrate(stage, _outlast_silent_member(stage))
 
 
@@ -159,7 +161,7 @@ def _outlast_silent_member(stage: ScenarioStage) -> _Member:
     _expect(stage, first.beat(), Errors.NONE, "the first member's heartbeat")
     stage.check(first.assigned == {0, 1}, f"the only member gets both partitions, not {first.assigned}")
     first.owned = {0, 1}
-    stage.tell("a member with the instance id reader-1 has both partitions")
+    stage.tell(translatable("a member with the instance id reader-1 has both partitions"))
 
     _expect(stage, second.beat(), Errors.NONE, "the second member's heartbeat")
     stage.check(not second.assigned, "the second member gets no partition that the first one owns")
@@ -171,23 +173,25 @@ def _outlast_silent_member(stage: ScenarioStage) -> _Member:
     _expect(stage, second.beat(), Errors.NONE, "the second member's heartbeat")
     stage.check(second.assigned == {0, 1} - first.owned, "then it gets the partition")
     second.owned = set(second.assigned)
-    stage.tell("a second member joins; it gets a partition only when the first one has given it up")
+    stage.tell(translatable("a second member joins; it gets a partition only when the first one has given it up"))
 
     _expect(stage, _Member(stage, "other", "reader-1").beat(), Errors.UNRELEASED_INSTANCE_ID, "another member with the same instance id")
     _expect(stage, second.beat(second.epoch - 1), Errors.FENCED_MEMBER_EPOCH, "a heartbeat with an old epoch")
-    stage.tell("another member with the instance id reader-1 is refused, as is a heartbeat with an old epoch")
+    stage.tell(translatable("another member with the instance id reader-1 is refused, as is a heartbeat with an old epoch"))
 
     began_s = stage.now_s
     _beat_until_assigned(stage, second, 2, "the second member gets the partition of the silent one")
     silent_s = stage.now_s - began_s
     stage.check(silent_s > SESSION_MS / 2000.0, f"the first member keeps its partition until its session ends, not only {silent_s:.1f} s")
-    stage.tell(f"the first member is silent; after {silent_s:.1f} s the second one has both partitions")
+    stage.tell(
+        translatable("the first member is silent; after {seconds:.1f} s the second one has both partitions").format(seconds=silent_s)
+    )
 
     (partition,) = first.owned
     _expect(stage, first.commit(partition), Errors.UNKNOWN_MEMBER_ID, "a late commit of the first member")
     _expect(stage, first.beat(), Errors.UNKNOWN_MEMBER_ID, "its late heartbeat")
     _expect(stage, second.commit(partition), Errors.NONE, "a commit of the second member")
-    stage.tell("the first member is back: its commit and its heartbeat get UNKNOWN_MEMBER_ID, so it has to join again")
+    stage.tell(translatable("the first member is back: its commit and its heartbeat get UNKNOWN_MEMBER_ID, so it has to join again"))
     second.owned = set(second.assigned)
     return second
 
@@ -198,23 +202,29 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     classic.join()
     _share(stage, member, classic)
     _expect_type(stage, "consumer")
-    stage.tell("a member with the classic protocol joins the consumer group, and gets a partition when the second one has given it up")
+    stage.tell(
+        translatable(
+            "a member with the classic protocol joins the consumer group, and gets a partition when the second one has given it up"
+        )
+    )
 
     _expect(stage, member.beat(LEAVING_EPOCH), Errors.NONE, "the second member's last heartbeat")
     _expect_type(stage, "classic")
     _expect(stage, classic.beat(), Errors.REBALANCE_IN_PROGRESS, "the classic member's heartbeat")
     stage.check(classic.owned == {0, 1}, f"the classic member gets both partitions, not {classic.owned}")
-    stage.tell("the second member leaves: the group becomes a classic group, whose only member has both partitions")
+    stage.tell(translatable("the second member leaves: the group becomes a classic group, whose only member has both partitions"))
 
     successor = _ClassicMember(stage, "reader-2")
     successor.join()
     stage.check(successor.owned == {0, 1}, f"a classic member with the same instance id takes over both partitions, not {successor.owned}")
     _expect(stage, classic.beat(), Errors.FENCED_INSTANCE_ID, "the heartbeat of the replaced member")
-    stage.tell("another classic member with the same instance id takes its place; the replaced one gets FENCED_INSTANCE_ID")
+    stage.tell(translatable("another classic member with the same instance id takes its place; the replaced one gets FENCED_INSTANCE_ID"))
 
     _share(stage, _Member(stage, "third"), successor)
     _expect_type(stage, "consumer")
-    stage.tell("a member with the consumer protocol joins: the group is a consumer group again, and each member has one partition")
+    stage.tell(
+        translatable("a member with the consumer protocol joins: the group is a consumer group again, and each member has one partition")
+    )
 
 
 def _share(stage: ScenarioStage, member: _Member, classic: _ClassicMember) -> None:
@@ -263,9 +273,9 @@ def _expect(stage: ScenarioStage, error: Errors, expected: Errors, what: str) ->
 SCENARIOS: Final = (
     Scenario(
         "R20",
-        "A member of a consumer group comes back after its session has ended; the group changes its protocol twice",
+        translatable("A member of a consumer group comes back after its session has ended; the group changes its protocol twice"),
         "KIP-848",
-        "Each partition has one owner at a time; a member that was removed can commit nothing before it joins again.",
+        translatable("Each partition has one owner at a time; a member that was removed can commit nothing before it joins again."),
         changing_members,
         Setup(config={"group.consumer.min.session.timeout.ms": 1_000, "group.consumer.session.timeout.ms": SESSION_MS}),
     ),

@@ -121,8 +121,9 @@ class LiveStage(ScenarioStage):
         for thread in asking:
             thread.join(REQUEST_WITHIN_S)
 
-    def note_failure(self, title: str, detail: str) -> None:
-        self.lab.note_failure(title, detail)
+    def note_verdict(self, scenario_id: str, violation: str | None) -> None:
+        if violation is not None:
+            self.lab.note_failure(scenario_id, violation)
 
     def is_alive(self, node_id: int) -> bool:
         return self._node(node_id).state in ALIVE

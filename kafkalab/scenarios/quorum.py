@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import METADATA_TOPIC
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers
 from kafkalab.scenarios.replication import TOPIC, one_topic
 from kafkalab.scenarios.scenario import Scenario
-from kafkalab.scenarios.stage import ScenarioStage, Setup
+from kafkalab.scenarios.stage import NO_RESPONSE, ScenarioStage, Setup
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import CreateTopicsRequest
@@ -33,11 +34,16 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
         for other in (*majority, *stage.broker_ids):
             stage.isolate(one, other)
     pending = stage.send(old, ApiKey.CREATE_TOPICS, 7, _topic_body(LONELY), 30.0)
-    stage.tell(f"controllers {old}, which is active, and {ally} can reach only each other; {old} gets a request for topic {LONELY}")
+    stage.look_at()
+    stage.tell(
+        translatable(
+            "controllers {old}, which is active, and {ally} can reach only each other; {old} gets a request for topic {topic}"
+        ).format(old=old, ally=ally, topic=LONELY)
+    )
     stage.wait(lambda: stage.active_controller() in majority, "another controller is active")
     new = _active(stage)
     stage.create_assigned_topic(AGREED, ((1, 2, 3),))
-    stage.tell(f"controller {new} is active; it creates topic {AGREED}")
+    stage.tell(translatable("controller {new} is active; it creates topic {topic}").format(new=new, topic=AGREED))
     stage.heal()
     stage.wait(lambda: pending.is_done, "the old controller answers, or closes the connection", 35.0)
     answer = None if pending.response is None else Errors(pending.response.topics[0].error_code)
@@ -46,19 +52,21 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     stage.check(stage.topic_id(LONELY) is None, f"topic {LONELY} does not exist")
     stage.check(stage.topic_id(AGREED) is not None, f"topic {AGREED} exists")
     stage.tell(
-        f"controller {old} is back; topic {LONELY} does not exist, and its request got {'no response' if answer is None else answer.name}"
+        translatable("controller {old} is back; topic {topic} does not exist, and its request got {answer}").format(
+            old=old, topic=LONELY, answer=NO_RESPONSE if answer is None else answer.name
+        )
     )
     for controller in stage.controller_ids:
         stage.kill(controller)
     partition.write(2)
-    stage.tell("all controllers are killed; the brokers continue")
+    stage.tell(translatable("all controllers are killed; the brokers continue"))
     for controller in stage.controller_ids:
         stage.restart(controller)
     active = _active(stage)
     stage.wait(stage.is_settled, "all brokers are unfenced")
     partition.write(2)
     stage.check(stage.topic_id(TOPIC) is not None and stage.topic_id(AGREED) is not None, "all topics exist")
-    stage.tell(f"all controllers are back, {active} is active, and all topics exist")
+    stage.tell(translatable("all controllers are back, {active} is active, and all topics exist").format(active=active))
     _left_behind(stage)
     partition.check_nothing_lost()
 
@@ -71,14 +79,22 @@ def _left_behind(stage: ScenarioStage) -> None:
     end = _log_end(stage, behind)
     for number in range(TOPICS):
         stage.create_assigned_topic(f"topic-{number}", ((1, 2, 3),))
-    stage.tell(f"controller {behind} is killed with a log up to offset {end}; {TOPICS} topics are created")
+    stage.tell(
+        translatable("controller {behind} is killed with a log up to offset {end}; {count} topics are created").format(
+            behind=behind, end=end, count=TOPICS
+        )
+    )
     # This checks files, so do it periodically and not after each simulated step.
     stage.ask_until(
         lambda: min(_log_start(stage, one) for one in (active, *others)) > end or None,
         "the controllers delete the log before their snapshots",
         CLEANED_WITHIN_S,
     )
-    stage.tell(f"the other controllers' logs now begin at {', '.join(str(_log_start(stage, one)) for one in (active, *others))}")
+    stage.tell(
+        translatable("the other controllers' logs now begin at {offsets}").format(
+            offsets=", ".join(str(_log_start(stage, one)) for one in (active, *others))
+        )
+    )
     stage.restart(behind)
     stage.ask_until(
         lambda: (_log_start(stage, behind) > end and _has_snapshot(stage, behind)) or None, f"controller {behind} has fetched a snapshot"
@@ -87,13 +103,21 @@ def _left_behind(stage: ScenarioStage) -> None:
     for one in away:
         stage.kill(one)
     stage.create_assigned_topic("with-three", ((1, 2, 3),))
-    stage.tell(f"{behind} has fetched a snapshot; {away[0]} and {away[1]} are killed, and {behind} completes the majority for a new topic")
+    stage.tell(
+        translatable(
+            "{behind} has fetched a snapshot; {first} and {second} are killed, and {behind} completes the majority for a new topic"
+        ).format(behind=behind, first=away[0], second=away[1])
+    )
     stage.kill(active)
     stage.restart(away[0])
     stage.wait(lambda: stage.active_controller() in (behind, stays, away[0]), "another controller is active")
     stage.create_assigned_topic("after-all", ((1, 2, 3),))
     stage.check(all(stage.topic_id(f"topic-{one}") is not None for one in range(TOPICS)), "all topics exist")
-    stage.tell(f"controller {active} is killed too; {stage.active_controller()} is active and has all {TOPICS} topics")
+    stage.tell(
+        translatable("controller {active} is killed too; {new} is active and has all {count} topics").format(
+            active=active, new=stage.active_controller(), count=TOPICS
+        )
+    )
     for one in (active, away[1]):
         stage.restart(one)
     stage.wait(stage.is_settled, "all brokers are unfenced")
@@ -131,9 +155,12 @@ def _log_end(stage: ScenarioStage, node_id: int) -> int:
 SCENARIOS: Final = (
     Scenario(
         "R24",
-        "A minority of the quorum, a restart of all controllers, and one that was down for too long",
+        translatable("A minority of the quorum, a restart of all controllers, and one that was down for too long"),
         "KIP-595, KIP-630",
-        "A minority commits nothing, committed metadata survives a kill of all controllers, and one that is far behind fetches a snapshot.",
+        translatable(
+            "A minority commits nothing, committed metadata survives a kill of all controllers, "
+            "and one that is far behind fetches a snapshot."
+        ),
         minority_and_snapshots,
         Setup(
             controllers=5,

@@ -59,7 +59,7 @@ def play(scenario: Scenario, stage: ScenarioStage, *, keep: bool = False) -> Ver
             scenario.script(stage)
         except (Violated, SimulationFailed, HostError) as e:
             violation = str(e)
-            stage.note_failure(scenario.id, violation)
+        stage.note_verdict(scenario.id, violation)
         stage_s = stage.now_s
     finally:
         if keep:

@@ -6,11 +6,12 @@ import tempfile
 import uuid
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.metadata.image import BrokerRegistration
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.recording.about import SCENARIO_SOURCE
 from kafkalab.engine.server.node_network import NodeNetwork
 from kafkalab.engine.simulation.invariants import Invariants
 from kafkalab.engine.simulation.loop import SimLoop
@@ -18,7 +19,8 @@ from kafkalab.engine.simulation.machine import WALL_START_MS
 from kafkalab.engine.simulation.node import SimNode
 from kafkalab.engine.simulation.recorder import record_world
 from kafkalab.engine.simulation.world import SimWorld
-from kafkalab.engine.telemetry.recorded import CommandGiven
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.recorded import CommandGiven, ScenarioEnded, ScenarioStepped
 from kafkalab.scenarios.stage import (
     CLIENT_ID,
     QUICK,
@@ -40,13 +42,19 @@ class SimStage(ScenarioStage):
     :param seed: determines all random choices.
     :param watched: whether to check the simulator's invariants after every step, in addition to the script's own
     checks.
-    :param record: the file of a recording.
+    :param record: the file of a recording, or True for one in memory.
     """
 
     name = "simulator"
 
     def __init__(
-        self, setup: Setup, *, seed: int = 1, watched: bool = True, tell: Callable[[Step], None] | None = None, record: Path | None = None
+        self,
+        setup: Setup,
+        *,
+        seed: int = 1,
+        watched: bool = True,
+        tell: Callable[[Step], None] | None = None,
+        record: Path | Literal[True] | None = None,
     ) -> None:
         self.world = SimWorld(
             seed,
@@ -56,7 +64,8 @@ class SimStage(ScenarioStage):
             log_dirs=setup.log_dirs,
         )
         super().__init__(self.world, tell)
-        self._recorder = None if record is None else record_world(self.world, record, source="scenario", title="")
+        path = None if record is True else record
+        self.recorder = None if record is None else record_world(self.world, path, source=SCENARIO_SOURCE, title="")
         if watched:
             Invariants(self.world, unclean=setup.may_lose)
         self._began_ms = 0.0
@@ -92,13 +101,23 @@ class SimStage(ScenarioStage):
         self.world.close()
 
     def carry_out(self, call: Call) -> Any:
-        if self._recorder is not None:
-            self._recorder.note(CommandGiven(at_ms=WALL_START_MS + self.world.now_ms, node_id=-1, name=call.name, text=call.text()))
+        self._note(CommandGiven, name=call.name, text=call.text())
         return super().carry_out(call)
 
-    def note_failure(self, title: str, detail: str) -> None:
-        if self._recorder is not None:
-            self._recorder.note_failure(title, detail)
+    def tell(self, text: str) -> None:
+        super().tell(text)
+        self._note(ScenarioStepped, text=text, sight=self.steps[-1].sight)
+
+    def note_verdict(self, scenario_id: str, violation: str | None) -> None:
+        self._note(ScenarioEnded, scenario_id=scenario_id, violation=violation)
+        if self.recorder is not None and violation is not None:
+            self.recorder.note_failure(scenario_id, violation)
+
+    def _note(self, kind: type[Event], **fields: Any) -> None:
+        if self.recorder is not None:
+            # Otherwise a step would show older offsets than it names, and a killed node those of its last sample.
+            self.recorder.catch_up()
+            self.recorder.note(kind(at_ms=WALL_START_MS + self.world.now_ms, node_id=-1, **fields))
 
     def is_alive(self, node_id: int) -> bool:
         return self.world.nodes[node_id].is_alive
@@ -192,6 +211,8 @@ class SimStage(ScenarioStage):
     def _hang_up(self, loop: SimLoop) -> None:
         network = self._asking.pop(loop, None)
         if network is not None:
+            # After a reset the ledger would take the last answer for unread, and its records for in doubt.
+            loop.run(self.world.network.hang_up, (loop,))
             loop.run(network.close)
             loop.kill()
             self.world.network.drop(loop)

@@ -15,9 +15,11 @@ from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import ForwardedCommands, setting_text
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT
 from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.telemetry.recorded import Sight
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import Api, BodyFor, CreateTopicsRequest
@@ -33,6 +35,7 @@ QUICK: Final[Mapping[str, object]] = {
     "offsets.topic.num.partitions": 1,
 }
 """Settings of all scripts: short sessions, so that a script finishes soon."""
+NO_RESPONSE: Final = translatable("no response")
 
 E = TypeVar("E", bound=Event)
 
@@ -60,6 +63,7 @@ class Step:
 
     at_s: float
     text: str
+    sight: Sight
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,12 +146,17 @@ class ScenarioStage(ForwardedCommands, ABC):
         self._cluster = cluster
         self.steps: list[Step] = []
         self._tell = tell
+        self._sight = Sight()
 
     # --- steps and checks -------------------------------------------------------------------------------
 
+    def look_at(self, topic: str = "", partition: int = -1, *, group: str = "") -> None:
+        """Name what the next steps are about, so that the window can show it; without arguments, the whole cluster."""
+        self._sight = Sight(topic, partition, group)
+
     def tell(self, text: str) -> None:
-        """Report the current step."""
-        step = Step(self.now_s, text)
+        """Report what has just happened."""
+        step = Step(self.now_s, text, self._sight)
         self.steps.append(step)
         if self._tell is not None:
             self._tell(step)
@@ -210,8 +219,8 @@ class ScenarioStage(ForwardedCommands, ABC):
         """Stop all nodes."""
 
     @abstractmethod
-    def note_failure(self, title: str, detail: str) -> None:
-        """Mark the present as the moment at which the stage's recording opens, if it has one."""
+    def note_verdict(self, scenario_id: str, violation: str | None) -> None:
+        """Tell the stage's recording, if it has one. It opens at a violation."""
 
     def carry_out(self, call: Call) -> Any:
         return call.carry_out(self._cluster)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import iter_headers, records_of
 from kafkalab.engine.simulation.committed_records import CommittedRecords
@@ -176,10 +177,18 @@ def zombie(stage: ScenarioStage) -> None:
     partition = one_topic(stage, 1, 2, 3)
     old = TransactionalProducer(stage, partition)
     old.write([b"old-0"])
-    stage.tell(f"a producer with epoch {old.epoch} has written a record in a transaction, and is silent from then on")
+    stage.tell(
+        translatable("a producer with epoch {epoch} has written a record in a transaction, and is silent from then on").format(
+            epoch=old.epoch
+        )
+    )
     new = TransactionalProducer(stage, partition)
     stage.check((new.id, new.epoch) > (old.id, old.epoch), "the second producer with the same transactional.id gets a higher epoch")
-    stage.tell(f"another one begins with the same transactional.id and gets epoch {new.epoch}; the open transaction is aborted")
+    stage.tell(
+        translatable("another one begins with the same transactional.id and gets epoch {epoch}; the open transaction is aborted").format(
+            epoch=new.epoch
+        )
+    )
     _wait_markers(partition, 1, "the transaction is aborted")
     end = partition.end(1)
     error = _error(old.put([b"old-1"]))
@@ -187,12 +196,12 @@ def zombie(stage: ScenarioStage) -> None:
     error = old.end(is_commit=True)
     stage.check(error is Errors.PRODUCER_FENCED, f"its commit gets PRODUCER_FENCED, not {error!r}")
     stage.check(partition.end(1) == end, "nothing is appended for it")
-    stage.tell("the first one is back: its batch gets INVALID_PRODUCER_EPOCH and its commit PRODUCER_FENCED")
+    stage.tell(translatable("the first one is back: its batch gets INVALID_PRODUCER_EPOCH and its commit PRODUCER_FENCED"))
     new.write([b"new-0"])
     error = new.end(is_commit=True)
     stage.check(error is Errors.NONE, f"the second producer can commit; it gets {error!r}")
     _wait_committed(partition, [b"new-0"], "consumers get only the second producer's record")
-    stage.tell("consumers get only what the second one has committed")
+    stage.tell(translatable("consumers get only what the second one has committed"))
 
 
 def late_batch(stage: ScenarioStage) -> None:
@@ -204,15 +213,15 @@ def late_batch(stage: ScenarioStage) -> None:
     error = producer.end(is_commit=False)
     stage.check(error is Errors.NONE, f"the producer can abort; it gets {error!r}")
     _wait_markers(partition, 1, "the transaction is aborted")
-    stage.tell("a producer with the old protocol has written a record and aborted the transaction")
+    stage.tell(translatable("a producer with the old protocol has written a record and aborted the transaction"))
     end = partition.end(1)
     error = _error(producer.put([b"late"]))
     stage.check(error is Errors.TRANSACTION_ABORTABLE, f"a batch that comes after the marker gets TRANSACTION_ABORTABLE, not {error!r}")
     stage.check(partition.end(1) == end, "it is not appended, where no marker would ever end its transaction")
-    stage.tell("another batch of that transaction comes after the marker: it gets TRANSACTION_ABORTABLE")
+    stage.tell(translatable("another batch of that transaction comes after the marker: it gets TRANSACTION_ABORTABLE"))
     partition.write(1)
     _wait_committed(partition, [partition.acknowledged[-1][1]], "consumers get the records that follow")
-    stage.tell("the last stable offset moves on: consumers get the next record")
+    stage.tell(translatable("the last stable offset moves on: consumers get the next record"))
 
 
 def late_end(stage: ScenarioStage) -> None:
@@ -226,17 +235,21 @@ def late_end(stage: ScenarioStage) -> None:
     stage.check(producer.epoch > epoch, "the end of a transaction raises the producer's epoch")
     _wait_markers(partition, 1, "the first transaction is complete")
     producer.write([b"second"])
-    stage.tell(f"a producer has committed a transaction with epoch {epoch}, and has begun the next with epoch {producer.epoch}")
+    stage.tell(
+        translatable("a producer has committed a transaction with epoch {epoch}, and has begun the next with epoch {next_epoch}").format(
+            epoch=epoch, next_epoch=producer.epoch
+        )
+    )
     for is_commit in (False, True):
         error = producer.end(is_commit=is_commit, epoch=epoch)
         stage.check(error is Errors.PRODUCER_FENCED, f"a late EndTxn of the first transaction gets PRODUCER_FENCED, not {error!r}")
     stage.check(committed(partition) == [b"first"], "the second transaction is still open")
-    stage.tell("an EndTxn of the first transaction comes only now: it gets PRODUCER_FENCED and ends nothing")
+    stage.tell(translatable("an EndTxn of the first transaction comes only now: it gets PRODUCER_FENCED and ends nothing"))
     producer.write([b"third"])
     error = producer.end(is_commit=True)
     stage.check(error is Errors.NONE, f"the producer can commit the second transaction; it gets {error!r}")
     _wait_committed(partition, [b"first", b"second", b"third"], "consumers get all records of both transactions")
-    stage.tell("the second transaction is committed completely")
+    stage.tell(translatable("the second transaction is committed completely"))
 
 
 def late_marker(stage: ScenarioStage) -> None:
@@ -248,7 +261,11 @@ def late_marker(stage: ScenarioStage) -> None:
     stage.check(error is Errors.NONE, f"the producer can commit; it gets {error!r}")
     _wait_markers(partition, 1, "the first transaction is complete")
     producer.write([b"second"])
-    stage.tell(f"a producer has committed a transaction, whose marker had epoch {producer.epoch}, and has begun the next with that epoch")
+    stage.tell(
+        translatable(
+            "a producer has committed a transaction, whose marker had epoch {next_epoch}, and has begun the next with that epoch"
+        ).format(next_epoch=producer.epoch)
+    )
     marker: WriteTxnMarkersRequest.Marker.Body = {
         "producer_id": producer.id,
         "producer_epoch": producer.epoch,
@@ -261,12 +278,12 @@ def late_marker(stage: ScenarioStage) -> None:
     error = None if response is None else Errors(response.markers[0].topics[0].partitions[0].error_code)
     stage.check(error is Errors.INVALID_PRODUCER_EPOCH, f"the marker's duplicate gets INVALID_PRODUCER_EPOCH, not {error!r}")
     stage.check(committed(partition) == [b"first"], "the second transaction is still open")
-    stage.tell("a duplicate of the marker comes late: it gets INVALID_PRODUCER_EPOCH, and the second transaction stays open")
+    stage.tell(translatable("a duplicate of the marker comes late: it gets INVALID_PRODUCER_EPOCH, and the second transaction stays open"))
     error = producer.end(is_commit=False)
     stage.check(error is Errors.NONE, f"the producer can abort the second transaction; it gets {error!r}")
     _wait_markers(partition, 2, "the second transaction is aborted")
     stage.check(committed(partition) == [b"first"], "no record of the aborted transaction is read")
-    stage.tell("the second transaction is aborted, and consumers get none of its records")
+    stage.tell(translatable("the second transaction is aborted, and consumers get none of its records"))
 
 
 def coordinator_dies(stage: ScenarioStage) -> None:
@@ -277,16 +294,24 @@ def coordinator_dies(stage: ScenarioStage) -> None:
     producer = TransactionalProducer(stage, partition)
     producer.write([b"one", b"two"])
     stage.isolate(first, leader)
-    stage.tell(f"broker {first} coordinates a transaction that has written to {partition}, and can no longer reach the leader")
+    stage.tell(
+        translatable("broker {first} coordinates a transaction that has written to {partition}, and can no longer reach the leader").format(
+            first=first, partition=partition
+        )
+    )
     error = producer.end(is_commit=True)
     stage.check(error is Errors.NONE, f"the commit is confirmed as soon as it is decided; it gets {error!r}")
     stage.check(not markers(partition), "the marker cannot be written yet")
     stage.kill(first)
     stage.heal()
-    stage.tell(f"broker {first} has confirmed the commit, and is killed before it could write the marker")
+    stage.tell(translatable("broker {first} has confirmed the commit, and is killed before it could write the marker").format(first=first))
     stage.wait(lambda: coordinator(stage) != first, "another broker coordinates the transaction")
     _wait_committed(partition, [b"one", b"two"], "the next coordinator completes the commit")
-    stage.tell(f"broker {coordinator(stage)} is the next coordinator and writes the marker: consumers get the records")
+    stage.tell(
+        translatable("broker {broker} is the next coordinator and writes the marker: consumers get the records").format(
+            broker=coordinator(stage)
+        )
+    )
     stage.restart(first)
     stage.wait(stage.is_settled, "all brokers are back")
     producer.write([b"three"])
@@ -294,47 +319,47 @@ def coordinator_dies(stage: ScenarioStage) -> None:
     stage.check(error is Errors.NONE, f"the producer can go on; it gets {error!r}")
     _wait_committed(partition, [b"one", b"two", b"three"], "consumers also get the next transaction")
     stage.check(markers(partition) == 2, f"each transaction has one marker; there are {markers(partition)}")
-    stage.tell("the producer commits another transaction; each of the two has one marker")
+    stage.tell(translatable("the producer commits another transaction; each of the two has one marker"))
 
 
 SCENARIOS: Final = (
     Scenario(
         "R14",
-        "A producer comes back after another has begun with its transactional.id",
+        translatable("A producer comes back after another has begun with its transactional.id"),
         "KIP-98, KIP-588",
-        "It is fenced: nothing that it sends is appended or committed.",
+        translatable("It is fenced: nothing that it sends is appended or committed."),
         zombie,
         SETUP,
     ),
     Scenario(
         "R15",
-        "A batch of a transaction arrives after the marker that aborted it",
+        translatable("A batch of a transaction arrives after the marker that aborted it"),
         "KIP-890, KAFKA-14402",
-        "It is rejected, so no transaction is left open and consumers are not held up.",
+        translatable("It is rejected, so no transaction is left open and consumers are not held up."),
         late_batch,
         SETUP,
     ),
     Scenario(
         "R16",
-        "An EndTxn request arrives during the producer's next transaction",
+        translatable("An EndTxn request arrives during the producer's next transaction"),
         "KIP-890, KAFKA-17754",
-        "It is rejected, and the next transaction is committed completely.",
+        translatable("It is rejected, and the next transaction is committed completely."),
         late_end,
         SETUP,
     ),
     Scenario(
         "R17",
-        "A marker arrives twice, the second time during the producer's next transaction",
+        translatable("A marker arrives twice, the second time during the producer's next transaction"),
         "KIP-1228",
-        "The second one is rejected and does not end the next transaction.",
+        translatable("The second one is rejected and does not end the next transaction."),
         late_marker,
         SETUP,
     ),
     Scenario(
         "R18",
-        "The transaction coordinator is killed when it has decided to commit",
+        translatable("The transaction coordinator is killed when it has decided to commit"),
         "KIP-98",
-        "The next coordinator completes the commit, with one marker in each partition.",
+        translatable("The next coordinator completes the commit, with one marker in each partition."),
         coordinator_dies,
         SETUP,
     ),

@@ -8,7 +8,10 @@ from pathlib import Path
 import pytest
 
 from kafkalab.cli.scenario import EXIT_OK, EXIT_USAGE, EXIT_VIOLATED, run
+from kafkalab.engine.common.texts import Translatable
+from kafkalab.engine.telemetry.recorded import ScenarioEnded, ScenarioStepped
 from kafkalab.scenarios import catalogue
+from kafkalab.scenarios.recording_process import record_scenario
 from kafkalab.scenarios.scenario import Scenario, play
 from kafkalab.scenarios.sim_stage import SimStage
 from kafkalab.scenarios.stage import ScenarioStage
@@ -23,6 +26,21 @@ def test_the_promise_holds(scenario: Scenario, seed: int) -> None:
     verdict = play(scenario, SimStage(scenario.setup, seed=seed))
     assert verdict.is_held, verdict.violation
     assert len(verdict.steps) >= 2, "a script tells what it does"
+    texts = scenario.title, scenario.outcome, *(step.text for step in verdict.steps)
+    assert all(isinstance(text, Translatable) for text in texts), "the window shows them in the user's language"
+
+
+@pytest.mark.parametrize("scenario_id", [one.id if one.id == "R7" else thorough(one.id) for one in catalogue.SCENARIOS])
+def test_a_recording_has_the_steps_of_the_run_without_one(scenario_id: str) -> None:
+    scenario = catalogue.find(scenario_id)
+    assert scenario is not None
+    steps = play(scenario, SimStage(scenario.setup)).steps
+    *stepped, ended = (event for event in record_scenario(scenario_id).events() if isinstance(event, ScenarioStepped | ScenarioEnded))
+    assert [(event.text, event.sight) for event in stepped] == [(step.text, step.sight) for step in steps]
+    assert [event.at_ms - stepped[0].at_ms for event in stepped] == pytest.approx(
+        [1000 * (one.at_s - steps[0].at_s) for one in steps], abs=0.01
+    )
+    assert (ended.scenario_id, ended.violation) == (scenario_id, None)
 
 
 @pytest.mark.parametrize(("scenario_id", "seed"), [("R22", 30)])

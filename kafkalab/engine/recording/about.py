@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Final
 
 from kafkalab.version import __version__
+
+SCENARIO_SOURCE: Final = "scenario"
+"""The source of a scenario in the simulator, whose recording has its steps."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Collection
 from pathlib import Path
 from random import Random
 from typing import Final, cast
 
-from kafkalab.engine.common.time import Timer
+from kafkalab.engine.common.time import SampleDelay, Timer
 from kafkalab.engine.raft.quorum_state_store import ElectionState, FileQuorumStateStore, QuorumStateStore
 from kafkalab.engine.server.machine import Machine, MachineStorage
 from kafkalab.engine.simulation.loop import SimLoop
+from kafkalab.engine.simulation.scheduler import Handle
 from kafkalab.engine.simulation.storage import MemoryStorage
 
 WALL_START_MS: Final = 1_767_225_600_000
@@ -28,6 +30,7 @@ class SimClock:
         self._loop = loop
         self._scheduler = loop.scheduler
         self.offset_ms = offset_ms
+        self._samples: deque[Handle] = deque()
 
     def now_ms(self) -> float:
         return self._scheduler.now_ms
@@ -37,10 +40,22 @@ class SimClock:
 
     def call_later(self, delay_ms: float, callback: Callable[[], None]) -> Timer:
         scheduler = self._scheduler
-        return scheduler.at(scheduler.now_ms + (delay_ms if delay_ms > 0.0 else 0.0), self._loop, callback)
+        handle = scheduler.at(scheduler.now_ms + (delay_ms if delay_ms > 0.0 else 0.0), self._loop, callback)
+        if type(delay_ms) is SampleDelay:
+            while self._samples and self._samples[0].cancelled():
+                self._samples.popleft()
+            self._samples.append(handle)
+        return handle
 
     def sample_now(self) -> None:
-        """Do nothing: a run must not depend on when its levels are read."""
+        """Run the callbacks that wait for a :class:`SampleDelay`. They only report, so the run stays that of its seed."""
+        due = list(self._samples)
+        while due:
+            for handle in due:
+                if (callback := handle.callback) is not None:
+                    handle.cancel()
+                    callback()
+            due = [handle for handle in self._samples if not handle.cancelled() and handle.when_ms <= self.now_ms()]
 
 
 class SimDiskWorker:

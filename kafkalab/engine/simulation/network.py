@@ -299,6 +299,11 @@ class SimNetwork:
         if self._servers.get(server.address) is server:
             del self._servers[server.address]
 
+    def hang_up(self, loop: SimLoop) -> None:
+        """Close a process's connections in order. Call it in that loop."""
+        for transport in [one for one in self._transports if one.loop is loop]:
+            transport.close()
+
     def drop(self, loop: SimLoop) -> None:
         """A process has ended: reset its open connections and release its addresses."""
         for transport in [one for one in self._transports if one.loop is loop]:

@@ -91,6 +91,11 @@ class SimNode:
         """The metadata log of the current life."""
         return None if self.node is None else self.node.metadata_log
 
+    def flush_telemetry(self) -> None:
+        """Have a running node report now the levels that would wait for their intervals."""
+        if self.node is not None and self.loop is not None and self.is_running:
+            self.loop.run(self.node.flush_telemetry)
+
     # --- lives -----------------------------------------------------------------------------------------
 
     def start(self) -> None:

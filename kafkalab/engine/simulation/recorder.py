@@ -18,8 +18,26 @@ from kafkalab.engine.telemetry.levels import ClockKey, ClockLevel, Level, LevelK
 from kafkalab.engine.telemetry.rules import RulesLevel
 
 
-def record_world(world: SimWorld, path: Path, *, source: str, title: str) -> Recorder:
-    """Record a world that has not started yet. The file is complete when the world is closed.
+class WorldRecorder(Recorder):
+    """Follows a simulated cluster."""
+
+    def __init__(self, world: SimWorld, about: About, path: Path | None) -> None:
+        self._world, self._host = world, _Host(world)
+        super().__init__(self._host.hub, about, path, self._host.now_ms)
+
+    def poll(self) -> None:
+        self._host.report_faults()
+        super().poll()
+
+    def catch_up(self) -> None:
+        """Record the present state, with the levels that the nodes would report later."""
+        for node in self._world.nodes.values():
+            node.flush_telemetry()
+        self.poll()
+
+
+def record_world(world: SimWorld, path: Path | None, *, source: str, title: str) -> WorldRecorder:
+    """Record a world that has not started yet, without a path into memory. The file is complete when the world is closed.
 
     :raises RecordingError: when the file cannot be made.
     """
@@ -27,13 +45,11 @@ def record_world(world: SimWorld, path: Path, *, source: str, title: str) -> Rec
         RecordedNode(node_id=node_id, is_broker=node.is_broker, is_controller=node.is_controller) for node_id, node in world.nodes.items()
     )
     about = About(source=source, title=title, cluster_id=world.cluster_id, nodes=nodes, is_virtual_time=True)
-    host = _Host(world)
+    recorder = WorldRecorder(world, about, path)
     if not world.sink.keeps_ledger:
         keep_ledger(world)
-    recorder = Recorder(host.hub, about, path, host.now_ms)
 
     def poll() -> None:
-        host.report_faults()
         recorder.poll()
         world.at(world.now_ms + recorder.pause_ms, poll)
 

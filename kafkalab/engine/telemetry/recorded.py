@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from kafkalab.engine.telemetry.events import Event
 
@@ -21,3 +22,27 @@ class FailureNoted(Event):
 
     title: str
     detail: str
+
+
+class Sight(NamedTuple):
+    """What a step of a scenario is about: a group, a partition, all partitions of a topic, or else the whole cluster."""
+
+    topic: str = ""
+    partition: int = -1
+    group: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ScenarioStepped(Event):
+    """A scenario has done a step."""
+
+    text: str
+    sight: Sight
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ScenarioEnded(Event):
+    """A scenario has its verdict."""
+
+    scenario_id: str
+    violation: str | None  # None if its promise held

@@ -14,7 +14,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
-from kafkalab.engine.telemetry.recorded import FailureNoted
+from kafkalab.engine.telemetry.recorded import FailureNoted, ScenarioStepped
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 from kafkalab.engine.why.history import EventHistory
 from kafkalab.ui.language import tr
@@ -141,6 +141,7 @@ class ClusterModel:
             **HandshakeNarrator(self._timeline).event_writers,
             **fault_narrator.event_writers,
             FailureNoted: self._write_failure,
+            ScenarioStepped: self._write_step,
         }
 
     # --- reading -------------------------------------------------------------------------------
@@ -439,6 +440,9 @@ class ClusterModel:
 
     def _write_failure(self, event: FailureNoted) -> None:
         self._timeline.tell(event, "✕", Tone.ERROR, Link.cluster())
+
+    def _write_step(self, event: ScenarioStepped) -> None:
+        self._timeline.tell(event, "●", Tone.ACCENT, Link.cluster())
 
     def _link_changed(self, event: ev.LinkCut | ev.LinkImpaired | ev.LinkHealed, change: ChangeSet) -> None:
         self._links_changed_at_ms = event.at_ms

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted
+from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted, ScenarioEnded, ScenarioStepped
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
 
 
@@ -16,4 +16,17 @@ def _failure_noted(event: FailureNoted, say: Voice) -> Words:
     return Words(say.tr("failed: {title}").format(title=say.message(event.title)), say.message(event.detail))
 
 
-WORDINGS: Final[Wordings] = {CommandGiven: Wording(_command_given), FailureNoted: Wording(_failure_noted)}
+def _scenario_stepped(event: ScenarioStepped, say: Voice) -> Words:
+    return Words(say.message(event.text))
+
+
+def _scenario_ended(event: ScenarioEnded, say: Voice) -> Words:
+    return Words(say.tr("scenario {name} has ended").format(name=event.scenario_id))
+
+
+WORDINGS: Final[Wordings] = {
+    CommandGiven: Wording(_command_given),
+    FailureNoted: Wording(_failure_noted),
+    ScenarioStepped: Wording(_scenario_stepped),
+    ScenarioEnded: Wording(_scenario_ended),
+}

@@ -1,0 +1,35 @@
+"""Plays a scenario for the window. The simulator computes without a pause, so it gets a process of its own."""
+
+from __future__ import annotations
+
+import logging
+from functools import partial
+
+from kafkalab.engine.cluster.processes.frames import RemoteCall
+from kafkalab.engine.cluster.processes.parent_link import parent_link
+from kafkalab.engine.recording.recording import Recording
+from kafkalab.scenarios.catalogue import find
+from kafkalab.scenarios.scenario import play
+from kafkalab.scenarios.sim_stage import SimStage
+
+
+def record_scenario(scenario_id: str) -> Recording:
+    """Play a scenario of the catalogue in the simulator. The recording has its steps and its verdict."""
+    scenario = find(scenario_id)
+    assert scenario is not None, "the window offers the catalogue"
+    stage = SimStage(scenario.setup, record=True)
+    assert stage.recorder is not None
+    play(scenario, stage)
+    return stage.recorder.snapshot()
+
+
+def main() -> None:
+    with parent_link() as link:
+        if isinstance(call := link.take(), RemoteCall):
+            # Warnings of nodes that are broken on purpose do not belong in the window's log.
+            logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
+            link.carry_out(call, partial(record_scenario, *call.args))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,142 @@
+"""The panel beside a scenario's recording: its promise, its steps and its verdict."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.features.history.stepper import Stepper
+from kafkalab.ui.features.history.steps import RecordedScenario
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.log_focus import show_log
+from kafkalab.ui.shell.stage import CLUSTER, GROUP
+from kafkalab.ui.widgets.actions import Action, ActionButton
+from kafkalab.ui.widgets.basic import announce, label, set_role
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
+from kafkalab.ui.widgets.tiles import WrappingButton
+
+WIDTH_MIN, WIDTH_MAX = 320, 380
+PADDING: Final = 16
+MARK_WIDTH: Final = 14
+
+
+class _StepButton(WrappingButton):
+    """A click goes to the step."""
+
+    def __init__(self) -> None:
+        self.mark, self.words = label(), label(wrap=True)
+        self.mark.setFixedWidth(MARK_WIDTH)
+        self.mark.setAlignment(Qt.AlignmentFlag.AlignTop)
+        # A long name of an error must not widen the panel.
+        self.words.setMinimumWidth(1)
+        super().__init__("", hbox(self.mark, (self.words, 1), spacing=6), margins=6)
+
+    def show_state(self, mark: str, tone: str, text: str, *, is_current: bool) -> None:
+        self.mark.setText(mark)
+        self.words.setText(text)
+        self.setAccessibleName(text)
+        set_role(self.mark, tone)
+        set_role(self.words, "" if is_current else "muted")
+        set_role(self, "choice" if is_current else "row")
+
+
+class ScenarioPanel(QWidget):
+    """Its buttons are those of the actions ``scenario.…``, which it adds to the window."""
+
+    def __init__(self, context: WindowContext, recorded: RecordedScenario) -> None:
+        super().__init__()
+        self._context, self._recorded = context, recorded
+        self.stepper = Stepper(context.player, recorded)
+        self.rows = [_StepButton() for _ in recorded.steps]
+        for index, row in enumerate(self.rows):
+            row.clicked.connect(lambda _=False, index=index: self.stepper.go_to(index))
+        self._add_actions()
+        self._lay_out()
+        self.stepper.changed.connect(self._refresh)
+        self.stepper.arrived.connect(self.show_sight)
+        self._refresh()
+
+    def _add_actions(self) -> None:
+        stepper, action = self.stepper, partial(Action, only_shows=True)
+        self._context.registry.add(
+            action(
+                "scenario.previous",
+                tr("Previous step"),
+                lambda: stepper.go_to(stepper.index - 1),
+                shortcut="Ctrl+F7",
+                why_not=lambda: "" if stepper.index > 0 else tr("This is the first step."),
+            ),
+            action(
+                "scenario.play",
+                tr("Play the steps"),
+                lambda: stepper.pause() if stepper.is_playing else stepper.play(),
+                shortcut="Ctrl+F8",
+                label=lambda: tr("Pause") if stepper.is_playing else tr("Play"),
+            ),
+            action(
+                "scenario.next",
+                tr("Next step"),
+                lambda: stepper.go_to(stepper.index + 1),
+                shortcut="Ctrl+F9",
+                why_not=lambda: tr("The scenario has ended.") if stepper.is_at_end else "",
+            ),
+        )
+
+    def _lay_out(self) -> None:
+        scenario, registry = self._recorded.scenario, self._context.registry
+        set_background(self, "panel")
+        self.setMinimumWidth(WIDTH_MIN)
+        self.setMaximumWidth(WIDTH_MAX)
+        self.setAccessibleName(tr("Scenario"))
+        promise = label(tr_message(scenario.outcome), wrap=True)
+        promise.setMinimumWidth(1)
+        head = vbox(
+            label(f"{scenario.id} · {scenario.source}", "muted", selectable=True, wrap=True),
+            label(tr_message(scenario.title), "heading", wrap=True),
+            label(tr("The promise").upper(), "dock"),
+            promise,
+            margins=(6, 0, 6, 8),
+            spacing=6,
+        )
+        content = QWidget()
+        set_background(content, "panel")
+        vbox(head, *self.rows, STRETCH, on=content, margins=(PADDING - 6, 12, PADDING - 6, 6), spacing=2)
+        self._scroll = scroll_area(content, tr("Steps of the scenario"))
+        self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        following = ActionButton(registry["scenario.next"])
+        following.setProperty("role", "primary")
+        back, play = ActionButton(registry["scenario.previous"], text=tr("Back")), ActionButton(registry["scenario.play"])
+        vbox((self._scroll, 1), hbox(back, play, STRETCH, following, margins=(PADDING, 8, PADDING, 10), spacing=8), on=self, margins=0)
+
+    def show_sight(self) -> None:
+        """Switch to the page that shows what the present step is about."""
+        context, index = self._context, max(self.stepper.index, 0)
+        topic, partition, group = self._recorded.steps[index].sight
+        if group in context.cluster.groups:
+            context.selection.select(Link.group(group))
+            context.show_page(GROUP, "members")
+        elif topic in context.cluster.topics:
+            show_log(context, topic, partition)
+        else:
+            context.show_page(CLUSTER, "main")
+        self._scroll.ensureWidgetVisible(self.rows[index])
+        announce(self, self.rows[index].words.text())
+
+    def _refresh(self) -> None:
+        present, violation = self.stepper.index, self._recorded.violation
+        for index, (row, step) in enumerate(zip(self.rows[:-1], self._recorded.steps, strict=False)):
+            mark, tone = ("✓", "muted") if index < present else ("●", "accent") if index == present else ("○", "muted")
+            row.show_state(mark, tone, tr_message(step.text), is_current=index == present)
+        if not self.stepper.is_at_end:
+            verdict = "○", "muted", tr("The verdict")
+        elif violation is None:
+            verdict = "✓", "ok", tr("The promise held.")
+        else:
+            verdict = "✕", "error", tr("The promise was violated: {violation}").format(violation=violation)
+        self.rows[-1].show_state(*verdict, is_current=self.stepper.is_at_end)
+        self._context.registry.refresh()
