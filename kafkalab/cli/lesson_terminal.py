@@ -76,7 +76,7 @@ class LessonPrinter:
         for number, choice in enumerate(step.choices, 1):
             self.text(choice, f"  {number}) ")
         if step.choices:
-            self.text(f"Type the number of your answer. {step.button}")
+            self.text(f"Type the number of your answer ({step.button})." if step.button else "Type the number of your answer.")
         elif step.can_do:
             self._offer(step)
         if step.can_test:

@@ -15,6 +15,7 @@ from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import LessonError, at_line, unknown_word
+from kafkalab.lessons.glossary import glossary
 from kafkalab.lessons.lesson import Countdown, Draft, DraftParagraph, Lesson, LessonStep, Surprise
 from kafkalab.lessons.orders import LessonOrder, read_order, read_seconds
 from kafkalab.lessons.outline import LABELS, SourceSection, SourceText, read_outline, translation_of
@@ -326,7 +327,10 @@ class SectionReader:
 
 def _check_link(link: str) -> None:
     scheme, _, target = link.partition(":")
-    if scheme == "lesson":
+    if scheme == "term":
+        # A copy that was installed without the manual has no glossary.
+        _read_word(target, glossary() or [target])
+    elif scheme == "lesson":
         _read_word(target, COURSE_IDS)
-    elif link and scheme != "term":
+    elif link:
         raise ValueError(translatable("A link leads to term:ID or lesson:ID. Write any other address as text."))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtGui import QIcon
 
-from kafkalab.ui.resources import resources_dir
+from kafkalab.engine.common.resources import resources_dir
 
 
 def window_icon() -> QIcon:

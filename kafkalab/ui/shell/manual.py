@@ -10,8 +10,8 @@ from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
+from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.language import tr
-from kafkalab.ui.resources import resources_dir
 from kafkalab.ui.widgets.form import FormDialog
 
 FIRST_PAGE: Final = "index.md"

@@ -11,7 +11,7 @@ from typing import Final
 
 from PySide6.QtGui import QFont, QFontDatabase
 
-from kafkalab.ui.resources import resources_dir
+from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.theme import tokens
 
 UI_FAMILY: Final = "Inter"

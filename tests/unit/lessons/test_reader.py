@@ -78,6 +78,8 @@ def test_files_of_windows_editors_are_the_same_lesson(tmp_path, mark, encoding):
         ("Hint: Press", "Hnit: Press", "'Hint'"),
         ("Hint: Press", "Failed: Press", "also needs 'test:'"),
         ("has all {log-end orders}", "has all {logend orders}", "'log-end'"),
+        ("(term:partition)", "(term:partiton)", "'partition'"),
+        ("(term:partition)", "(lesson:kees)", "'keys'"),
         ("(term:partition)", "(https://example.invalid/)", "term:ID or lesson:ID"),
         ("[partition](term:partition)", "![partition](../picture.png)", "no images"),
     ],

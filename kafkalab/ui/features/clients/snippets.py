@@ -13,8 +13,8 @@ from typing import Final
 
 from kafkalab.engine.client.login import CODE_LINES, CodeLines, languages_for
 from kafkalab.engine.client.security import PLAINTEXT, ClusterAccess
+from kafkalab.engine.common.resources import resources_dir
 from kafkalab.ui.language import tr
-from kafkalab.ui.resources import resources_dir
 
 
 @dataclass(frozen=True, slots=True)
