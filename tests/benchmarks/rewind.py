@@ -1,9 +1,9 @@
 """How long a jump into the past takes with 1,000 partitions of 3 replicas, until the map is painted.
 
-python -m tests.benchmarks.rewind
+python -m tests.benchmarks.rewind [SECONDS]
 
-The real program records 20 s of its real cluster, in which a client writes to all partitions, a group reads them, and a broker is
-killed. On a busy machine only the processor times say something.
+The real program records its real cluster for 20 s or so many seconds, in which a client writes to all partitions, a group reads
+them, and a broker is killed halfway. On a busy machine only the processor times say something.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from __future__ import annotations
 import statistics
 import sys
 import time
+from functools import partial
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -19,12 +20,13 @@ from tests.benchmarks.window_figures import Steps, run_program, until, until_rea
 if TYPE_CHECKING:
     from kafkalab.app import DesktopApp
 
-PARTITIONS, JUMPS, HALF_S = 1_000, 30, 10.0
+PARTITIONS, JUMPS, SECONDS = 1_000, 30, 20
 
 
-def course(program: DesktopApp) -> Steps:
+def course(seconds: int, program: DesktopApp) -> Steps:
     from kafkalab.ui.bridge.calls import call
     from kafkalab.ui.model.checkpoints import Checkpoint
+    from kafkalab.ui.model.history import PACK_S
 
     window, gateway, history = program.window, program.gateway, program.window.history
     yield from until_ready(program)
@@ -34,9 +36,9 @@ def course(program: DesktopApp) -> Steps:
     gateway.start_workload()
     yield from until(lambda: any(len(group.partitions) == PARTITIONS for group in program.cluster.groups.values()))
     start_ms = history.end_ms
-    yield HALF_S
+    yield seconds / 2
     gateway.do(call("kill", 2))
-    yield HALF_S
+    yield seconds / 2
     end_ms, rng, wall_ms, used_ms = history.end_ms, Random(1), [], []
     for _ in range(JUMPS):
         began, used = time.perf_counter(), time.thread_time()
@@ -45,11 +47,21 @@ def course(program: DesktopApp) -> Steps:
         wall_ms.append((time.perf_counter() - began) * 1000)
         used_ms.append((time.thread_time() - used) * 1000)
         yield 0.2
-    for name, times in (("a jump", wall_ms), ("its processor time", used_ms)):
+    window.context.player.go_live()
+    taking_ms, packing_ms = [], []
+    for _ in range(JUMPS):
+        used = time.thread_time()
+        checkpoint, is_packed = Checkpoint(history.live, 0), False
+        taking_ms.append((time.thread_time() - used) * 1000)
+        while not is_packed:
+            used = time.thread_time()
+            is_packed = checkpoint.pack(PACK_S)
+            packing_ms.append((time.thread_time() - used) * 1000)
+        yield 0.1
+    figures = {"a jump": wall_ms, "its processor time": used_ms, "taking a checkpoint": taking_ms, "packing, in one frame": packing_ms}
+    for name, times in figures.items():
         print(f"{name}: median {statistics.median(times):.0f} ms, longest {max(times):.0f} ms")
-    used = time.thread_time()
-    size_bytes = Checkpoint(history.live, 0).size_bytes
-    print(f"a checkpoint: {(time.thread_time() - used) * 1000:.0f} ms, {size_bytes / 1e6:.2f} MB; {len(history.checkpoints)} were taken")
+    print(f"{len(history.checkpoints)} checkpoints: {sum(one.size_bytes for one in history.checkpoints) / 1e6:.1f} MB")
     assert history.recording is not None
     print(f"frames of {(history.end_ms - history.start_ms) / 1000:.0f} s: {history.recording.size_bytes / 1e6:.1f} MB")
     program.host.kill_all()
@@ -57,6 +69,6 @@ def course(program: DesktopApp) -> Steps:
 
 
 if __name__ == "__main__":
-    if sys.argv[1:]:
+    if sys.argv[2:] or not all(map(str.isdecimal, sys.argv[1:])):
         sys.exit(__doc__)
-    run_program(course)
+    run_program(partial(course, int(sys.argv[1]) if sys.argv[1:] else SECONDS))

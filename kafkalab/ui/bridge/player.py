@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 from time import perf_counter
 from typing import Final
 
@@ -15,7 +14,6 @@ SPEEDS: Final = (1 / 20, 1 / 10, 1 / 4, 1 / 2, 1.0, 2.0, 4.0)
 FRAME_MS: Final = 33
 STRIDE_MAX_S: Final = 0.2
 """A busy machine plays more slowly, rather than in ever longer strides."""
-COLLECT_AFTER_MS: Final = 2_000
 
 
 class Player(QObject):
@@ -38,9 +36,6 @@ class Player(QObject):
         self._played_s = 0.0
         self._timer = QTimer(self, interval=FRAME_MS, timerType=Qt.TimerType.PreciseTimer)
         self._timer.timeout.connect(self._play_frame)
-        # A model refers to itself, and the window's process collects rarely: each jump would leave one behind.
-        self._collect = QTimer(self, singleShot=True, interval=COLLECT_AFTER_MS)
-        self._collect.timeout.connect(lambda: gc.collect())
 
     @property
     def is_past(self) -> bool:
@@ -66,7 +61,7 @@ class Player(QObject):
         """Stand still at a moment, or at the nearest one that is recorded."""
         history = self.history
         if not history.is_empty:
-            self._switch(Replay(history, min(max(at_ms, history.start_ms), history.end_ms)))
+            self._switch(min(max(at_ms, history.start_ms), history.end_ms))
 
     def show_event(self, at_ms: float) -> bool:
         """Stand still just after the event with this time. False if it is not recorded."""
@@ -124,11 +119,16 @@ class Player(QObject):
         before_s, self._played_s = self._played_s, perf_counter()
         self.advance(min(self._played_s - before_s, STRIDE_MAX_S) * 1000 * self.speed)
 
-    def _switch(self, replay: Replay | None) -> None:
+    def _switch(self, at_ms: float | None) -> None:
+        # Not imported before the window's first paint.
+        from kafkalab.ui.model.checkpoints import discard, without_collections
+
         self._timer.stop()
-        self._collect.start()
-        self._replay = replay
-        self.shown.stand_for(self.history.live if replay is None else replay.model)
+        with without_collections():
+            before, self._replay = self._replay, None if at_ms is None else Replay(self.history, at_ms)
+            self.shown.stand_for(self.history.live if self._replay is None else self._replay.model)
+            if before is not None:
+                discard(before.model)
         self.jumped.emit()
         self.pace_changed.emit()
         self.played.emit(self.shown.jump())

@@ -50,6 +50,8 @@ class _Item:
     parent: _Item | None
     row: int
     children: list[_Item] = field(default_factory=list)
+    is_stale: bool = False
+    """The faces of partitions are made only when they are asked for: few of thousands are in sight."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -169,14 +171,21 @@ class SidebarModel(QAbstractItemModel):
         section = self._root.children[TOPICS]
         self._sync(section, [_topic_face(topic) for topic, _ in shown])
         for item, (_, partitions) in zip(section.children, shown, strict=True):
-            self._sync(item, [_partition_face(partition, self._no_leader) for partition in partitions])
+            if [child.face.key.partition for child in item.children] != [partition.partition for partition in partitions]:
+                self._sync(item, [_Face(partition.link, str(partition.topic_partition)) for partition in partitions])
+            self._outdate_partitions(item)
 
     def _touch_partitions(self, changes: ChangeSet) -> None:
-        for name, number in changes.partitions:
-            item = self._by_link.get(Link.of_partition(name, number))
-            topic = self._cluster.topics.get(name)
-            if item is not None and topic is not None and number in topic.partitions:
-                self._set_face(item, _partition_face(topic.partitions[number], self._no_leader))
+        for name in {tp.topic for tp in changes.partitions}:
+            if (item := self._by_link.get(Link.topic(name))) is not None:
+                self._outdate_partitions(item)
+
+    def _outdate_partitions(self, topic: _Item) -> None:
+        for item in topic.children:
+            if not item.is_stale:
+                item.is_stale = True
+                index = self._index(item)
+                self.dataChanged.emit(index, index)
 
     def _sync_clients(self) -> None:
         """A group's row stands for its members too."""
@@ -304,6 +313,8 @@ class SidebarModel(QAbstractItemModel):
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         item = self._item(index)
+        if item.is_stale and (partition := self._cluster.partition(item.face.key.name, item.face.key.partition)) is not None:
+            item.face, item.is_stale = _partition_face(partition, self._no_leader), False
         face = item.face
         if role == Qt.ItemDataRole.DisplayRole:
             return face.text

@@ -25,7 +25,7 @@ class Commits:
 
     def __init__(self) -> None:
         self._uncommitted: dict[TopicPartition, Partition] = {}
-        self._slow: dict[TopicPartition, tuple[Partition, float]] = {}  # with the time of the last slow commit
+        self._slow: dict[TopicPartition, Partition] = {}
 
     def update(self, partition: Partition, moved: bool, level: ReplicaLevel, now_ms: float) -> None:
         """The leader reported its offsets; ``moved`` is whether its high watermark changed."""
@@ -34,7 +34,7 @@ class Commits:
             took_ms = now_ms - partition.awaited_since_ms
             partition.slow_commit_ms = took_ms if took_ms >= SLOW_COMMIT_MS else 0.0
             if partition.slow_commit_ms:
-                self._slow[tp] = (partition, now_ms)
+                self._slow[tp], partition.slow_commit_at_ms = partition, now_ms
             partition.awaited_offset = -1
         if level.high_watermark >= level.log_end_offset:
             partition.uncommitted_since_ms = -1.0
@@ -48,8 +48,8 @@ class Commits:
 
     def stalled(self, nodes: Mapping[int, Node], now_ms: float) -> dict[TopicPartition, Partition]:
         """Partitions with uncommitted records on which nothing was committed for a while."""
-        for tp, (partition, at_ms) in list(self._slow.items()):
-            if now_ms - at_ms > SLOW_SHOWN_MS:
+        for tp, partition in list(self._slow.items()):
+            if now_ms - partition.slow_commit_at_ms > SLOW_SHOWN_MS:
                 del self._slow[tp]
                 partition.slow_commit_ms = 0.0
         found = {}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import deque
 from dataclasses import dataclass, field
+from functools import partial
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import (
@@ -22,7 +23,7 @@ from kafkalab.engine.telemetry.outlines import NO_OUTLINE, OutlineLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.elections import LeaderElection, QuorumElection
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.model.rates import RateMeter, TimeSeries
+from kafkalab.ui.model.rates import HISTORY_POINTS_MAX, RateMeter, TimeSeries
 from kafkalab.ui.model.states import (
     DOWN_STATES,
     GROUP_SIGNS,
@@ -34,6 +35,7 @@ from kafkalab.ui.model.states import (
     Sign,
     Tone,
 )
+from kafkalab.ui.model.trails import Trail
 from kafkalab.ui.theme.formats import format_lag_time, format_offset
 
 
@@ -209,6 +211,7 @@ class Partition:
     awaited_offset: int = -1  # the offset whose commit is being timed, -1: none
     awaited_since_ms: float = -1.0
     slow_commit_ms: float = 0.0  # how long the latest commit took, if it was slow; 0: it was not
+    slow_commit_at_ms: float = -1.0
     replicas: dict[int, Replica] = field(default_factory=dict)  # by broker id, in the order of replica_ids
     records: RateMeter = field(default_factory=RateMeter)  # records per second, from the leader's log end
     appended: RateMeter = field(default_factory=RateMeter)  # bytes per second, from the leader's log size
@@ -411,10 +414,10 @@ class GroupPartition:
     metadata: str = ""
     sampled: tuple[int, int] = (-1, -1)  # the committed offset and the high watermark from which the lag was computed
     lag: int = 0  # records to the high watermark, as of the last sample
-    lag_ms: float = 0.0  # how long ago the high watermark passed the committed offset
+    lag_ms: float = 0.0  # the time since ``behind_since_ms``
+    behind_since_ms: float = -1.0  # when the high watermark passed the committed offset, -1: there is no lag
     member_id: str = ""  # the member to which it is assigned; empty: none
-    lag_history: TimeSeries = field(default_factory=TimeSeries)
-    lag_ms_history: TimeSeries = field(default_factory=TimeSeries)
+    lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # time, lag, behind_since_ms
 
 
 @dataclass(slots=True)
@@ -442,6 +445,7 @@ class Group:
     is_orphaned: bool = False  # its coordinator is away and no other has taken over; the other fields are as last reported
     last_rebalance_ms: float = -1.0  # how long the last one took, -1: none seen
     lag_history: TimeSeries = field(default_factory=TimeSeries)
+    sample_times: Trail = field(default_factory=partial(Trail, "d", HISTORY_POINTS_MAX))
     committed_count: int = 0  # how many partitions have a committed offset, and so count in ``lag_history``
 
     @property

@@ -7,10 +7,8 @@ older than the samples it is the age of the record there, which the table of gro
 
 from __future__ import annotations
 
-from array import array
-from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from kafkalab.engine.common.ids import TopicPartition
@@ -19,48 +17,47 @@ from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
-from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Topic
+from kafkalab.ui.model.entities import Group, GroupPartition, Topic
 from kafkalab.ui.model.feed import LevelsByKind
-from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS, TimeSeries
+from kafkalab.ui.model.rates import HISTORY_POINTS_MAX, SAMPLE_INTERVAL_MS, TimeSeries
 from kafkalab.ui.model.rebalances import RebalanceLog
+from kafkalab.ui.model.trails import Trail
 from kafkalab.ui.theme.formats import format_count
 
-WATERMARKS_KEPT_MAX: Final = 2_400
-"""Ten minutes of samples per partition that a group reads."""
+WATERMARKS_KEPT: Final = 2_400
+"""At least ten minutes of samples per partition that a group reads."""
 
 
 class _Watermarks:
     """The values of a high watermark over time."""
 
-    __slots__ = ("offsets", "times_ms")
+    __slots__ = ("_trail", "first", "last")
 
     def __init__(self) -> None:
-        self.times_ms = array("d")
-        self.offsets = array("q")
+        self._trail = Trail("dq", WATERMARKS_KEPT)
+        self.first = self.last = -1
 
     def add(self, at_ms: float, offset: int) -> None:
-        if self.offsets:
-            if offset == self.offsets[-1]:
-                return
-            if offset < self.offsets[-1]:
-                # The log was truncated, or deleted and created again: earlier samples do not apply to it.
-                del self.times_ms[:], self.offsets[:]
-        self.times_ms.append(at_ms)
-        self.offsets.append(offset)
-        if len(self.offsets) > WATERMARKS_KEPT_MAX:
-            del self.times_ms[: WATERMARKS_KEPT_MAX // 8], self.offsets[: WATERMARKS_KEPT_MAX // 8]
+        """Note a new value."""
+        if offset < self.last:
+            # The log was truncated, or deleted and created again: earlier samples do not apply to it.
+            self._trail.keep_last(0)
+        self._trail.add(at_ms, offset)
+        self.first, self.last = self._trail.columns[1][0], offset
 
     def passed_at(self, offset: int) -> float:
         """When the high watermark passed an offset, -1: not yet."""
-        at = bisect_right(self.offsets, offset)
-        if at >= len(self.times_ms):
+        if offset >= self.last:
             return -1.0
+        at = self._trail.rows_up_to(1, offset)
+        times_ms: Sequence[float] = self._trail.columns[0]
+        offsets: Sequence[int] = self._trail.columns[1]
         if at == 0:
-            return self.times_ms[0]
+            return times_ms[0]
         # It was between two samples: assume that records came evenly in the last interval before the later one.
-        span_ms = min(self.times_ms[at] - self.times_ms[at - 1], SAMPLE_INTERVAL_MS)
-        share = (offset - self.offsets[at - 1]) / (self.offsets[at] - self.offsets[at - 1])
-        return self.times_ms[at] - span_ms * (1.0 - share)
+        span_ms = min(times_ms[at] - times_ms[at - 1], SAMPLE_INTERVAL_MS)
+        share = (offset - offsets[at - 1]) / (offsets[at] - offsets[at - 1])
+        return times_ms[at] - span_ms * (1.0 - share)
 
 
 class Groups:
@@ -83,7 +80,7 @@ class Groups:
     def is_before_samples(self, tp: TopicPartition, offset: int) -> bool:
         """Whether the high watermark had passed an offset before it was first sampled."""
         watermarks = self._watermarks.get(tp)
-        return watermarks is not None and 0 <= offset < watermarks.offsets[0]
+        return watermarks is not None and 0 <= offset < watermarks.first
 
     def state_changed(self, event: ev.GroupStateChanged, change: ChangeSet) -> float:
         """Apply a change of state. Returns the length of the rebalance that ended with it, -1 if none did."""
@@ -186,32 +183,28 @@ class Groups:
 
     def sample(self, topics: Mapping[str, Topic], now_ms: float, change: ChangeSet) -> None:
         """Compute every group's lag and note it in its history."""
-        seen: dict[TopicPartition, _Watermarks | None] = {}
         for group in self.groups.values():
-            lag, lag_ms, group.is_lag_ms_lower_bound = 0, 0.0, False
+            lag, lag_ms, committed_count, group.is_lag_ms_lower_bound = 0, 0.0, 0, False
             for tp, place in group.partitions.items():
-                if tp not in seen:
-                    seen[tp] = self._watch(tp, topics, now_ms)
-                watermarks = seen[tp]
-                place.lag, place.lag_ms = _lag(place, watermarks, now_ms)
-                place.sampled = place.committed, -1 if watermarks is None else watermarks.offsets[-1]
-                if place.lag and self.is_before_samples(tp, place.committed):
-                    _, written_ms = self.record_times.get((group.group_id, tp), (-1, -1))
-                    if written_ms < 0:
-                        group.is_lag_ms_lower_bound = True
-                    else:
-                        place.lag_ms = max(place.lag_ms, now_ms - written_ms)
-                if watermarks is not None:
-                    place.lag_history.add(now_ms, place.lag)
-                    place.lag_ms_history.add(now_ms, place.lag_ms)
-                lag += place.lag
-                lag_ms = max(lag_ms, place.lag_ms)
+                watermarks = self._watch(tp, topics, now_ms)
+                committed_count += place.committed >= 0
+                if watermarks is None:
+                    place.sampled = place.committed, -1
+                    continue
+                is_before_samples = 0 <= place.committed < watermarks.first
+                if is_before_samples or place.sampled != (place.committed, watermarks.last):
+                    written_ms = self.record_times.get((group.group_id, tp), (-1, -1))[1] if is_before_samples else -1
+                    group.is_lag_ms_lower_bound |= is_before_samples and written_ms < 0
+                    _note_lag(place, watermarks, written_ms, now_ms)
+                if place.lag:
+                    place.lag_ms = max(now_ms - place.behind_since_ms, 0.0)
+                    lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
             if group.partitions:
-                committed_count = sum(place.committed >= 0 for place in group.partitions.values())
                 if committed_count != group.committed_count:
                     # A first commit makes a partition's lag known. That step in the sum is no trend.
                     group.committed_count, group.lag_history = committed_count, TimeSeries()
                 group.lag_history.add(now_ms, lag)
+                group.sample_times.add(now_ms)
                 change.parts.add(Part.LAG)
                 if lag != group.lag or lag_ms != group.lag_ms:
                     change.groups.add(group.group_id)
@@ -219,13 +212,14 @@ class Groups:
 
     def _watch(self, tp: TopicPartition, topics: Mapping[str, Topic], now_ms: float) -> _Watermarks | None:
         topic = topics.get(tp.topic)
-        partition: Partition | None = topic.partitions.get(tp.partition) if topic is not None else None
+        partition = topic.partitions.get(tp.partition) if topic is not None else None
         watermarks = self._watermarks.get(tp)
         if partition is None or (high_watermark := partition.high_watermark) < 0:
             return watermarks
         if watermarks is None:
             watermarks = self._watermarks[tp] = _Watermarks()
-        watermarks.add(now_ms, high_watermark)
+        if high_watermark != watermarks.last:
+            watermarks.add(now_ms, high_watermark)
         return watermarks
 
 
@@ -236,14 +230,26 @@ def _enter(group: Group, state: str, at_ms: float) -> None:
         group.rebalance_began_ms = at_ms
 
 
-def _lag(place: GroupPartition, watermarks: _Watermarks | None, now_ms: float) -> tuple[int, float]:
-    if place.committed < 0 or watermarks is None or not watermarks.offsets:
-        return 0, 0.0
-    lag = watermarks.offsets[-1] - place.committed
-    if lag <= 0:
-        # A commit may be reported before the high watermark that made it possible.
-        return 0, 0.0
-    return lag, max(now_ms - watermarks.passed_at(place.committed), 0.0)
+def _note_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: float, now_ms: float) -> None:
+    """:param written_ms: the timestamp of the record at the committed offset, -1: not known."""
+    place.sampled = place.committed, watermarks.last
+    # A commit may be reported before the high watermark that made it possible.
+    lag = max(watermarks.last - place.committed, 0) if place.committed >= 0 else 0
+    since_ms = watermarks.passed_at(place.committed) if lag else -1.0
+    if written_ms >= 0:
+        since_ms = min(since_ms, written_ms)
+    if (lag, since_ms) != (place.lag, place.behind_since_ms) or not place.lag_changes.length:
+        place.lag, place.lag_ms, place.behind_since_ms = lag, 0.0, since_ms
+        place.lag_changes.add(now_ms, lag, since_ms)
+
+
+def lag_samples(group: Group, place: GroupPartition) -> Iterator[tuple[float, int, float]]:
+    """The samples of the last two minutes in one partition: the time, the lag in records, and the lag in ms."""
+    changes, times = place.lag_changes, group.sample_times
+    _, lags, since_ms = changes.columns
+    for at_ms in times.columns[0][max(times.length - HISTORY_POINTS_MAX, 0) : times.length]:
+        if (row := changes.rows_up_to(0, at_ms) - 1) >= 0:
+            yield at_ms, lags[row], max(at_ms - since_ms[row], 0.0) if lags[row] else 0.0
 
 
 def has_offsets(group: Group) -> bool:

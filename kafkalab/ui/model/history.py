@@ -28,11 +28,12 @@ CHECKPOINTS_SHARE: Final = 0.25
 """Of the size. Beyond it the older checkpoints are thinned out, so that a jump to them takes longer."""
 REPLAY_S: Final = 0.04
 """A checkpoint is due when the frames since the last one took this much processor time: a jump repeats that work."""
-CHECKPOINT_GAP_MIN_MS: Final = 4_000.0
-"""A checkpoint of a large cluster makes its frame late, so fewer than one frame in a hundred may have one."""
+CHECKPOINT_GAP_MIN_MS: Final = 1_000.0
 CHECKPOINT_GAP_MAX_MS: Final = 20_000.0
-BURST_S: Final = 0.08
-"""After events that took this much processor time, such as a large failover, a checkpoint does not wait for the gap."""
+BURST_S: Final = 0.06
+"""After so much work, such as a large failover, a checkpoint does not wait for the gap."""
+PACK_S: Final = 0.003
+"""What a frame spends on packing a checkpoint."""
 TICK_MS: Final = 0.01
 """Separates the moments of events that arrived late in one frame."""
 LATE_MS: Final = 5_000.0
@@ -69,9 +70,10 @@ class ModelHistory:
         self.end_ms = 0.0
         self._bounds: tuple[float, float] = MINUTES, SIZE_MB
         self._is_file = False
+        self._unpacked: list[Checkpoint] = []
         self._noted: list[Event] = []
         self._late: dict[float, float] = {}
-        self._replay_s = self._burst_s = 0.0
+        self._replay_s = 0.0
 
     @property
     def is_empty(self) -> bool:
@@ -110,16 +112,13 @@ class ModelHistory:
             self.recording.add(events, levels, dropped, now_ms)
         change = self.live.apply(events, levels, dropped, now_ms)
         self.end_ms = now_ms if self._is_file else self.recording.end_ms
-        took_s = thread_time() - began_s
-        self._replay_s += took_s
+        self._replay_s += thread_time() - began_s
         if events:
-            self._burst_s += took_s
             self._note_late(events, before_ms)
         gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
-        is_after_burst = not events and self._burst_s >= BURST_S
-        if is_after_burst or gap_ms >= (CHECKPOINT_GAP_MIN_MS if self._replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
+        if self._replay_s >= BURST_S or gap_ms >= (CHECKPOINT_GAP_MIN_MS if self._replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
             self.take_checkpoint()
-        elif self.start_ms < self.recording.start_ms:
+        elif self._pack() or self.start_ms < self.recording.start_ms:
             self._trim()
         return change
 
@@ -138,8 +137,16 @@ class ModelHistory:
         from kafkalab.ui.model.checkpoints import Checkpoint
 
         self.checkpoints.append(Checkpoint(self.live, self.end_ms))
-        self._replay_s = self._burst_s = 0.0
+        self._unpacked.append(self.checkpoints[-1])
+        self._replay_s = 0.0
         self._trim()
+
+    def _pack(self) -> bool:
+        """Go on with packing checkpoints, faster if several wait. Returns whether one is done."""
+        is_done = bool(self._unpacked) and self._unpacked[0].pack(PACK_S * len(self._unpacked))
+        if is_done:
+            del self._unpacked[0]
+        return is_done
 
     def _trim(self) -> None:
         assert self.recording is not None

@@ -129,14 +129,14 @@ def _producers(writing: Sequence[Connection]) -> list[list[Connection]]:
 
 def _read_for(readers: Sequence[Connection], members: Sequence[Member], now_ms: float) -> list[tuple[Connection, tuple[str, ...]]]:
     """The groups for which each connection may read, more than one if that is not certain."""
+    unknown = [one for one in readers if one.reads_for is None]
     assigned: dict[tuple[str, int], set[str]] = {}
-    for member in members:
+    for member in members if unknown else ():
         for tp in member.level.assignment:
             assigned.setdefault(tp, set()).add(member.group_id)
     for one in readers:
         if one.reads_since_ms < 0:
             one.reads_since_ms = now_ms
-    unknown = [one for one in readers if one.reads_for is None]
     # Until then assignments may still be changing.
     settled_ms = SETTLED_AFTER_MS + max((member.stable_since_ms for member in members), default=0.0)
     while True:

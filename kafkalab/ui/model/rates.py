@@ -30,8 +30,9 @@ class RateMeter:
         self.rate = 0.0  # per second
         self._counter = -1
         self._pending = 0
-        self._deltas: list[int] = []
-        self._spans: list[float] = []
+        # Tuples, which a checkpoint of the model need not copy.
+        self._deltas: tuple[int, ...] = ()
+        self._spans: tuple[float, ...] = ()
 
     def update(self, counter: int, *, may_shrink: bool = False) -> None:
         """Take the counter's new value. The first one only sets the base.
@@ -57,30 +58,27 @@ class RateMeter:
         """Close an interval of ``span_ms`` and return the rate."""
         if self.rate == 0.0 and self._pending == 0:
             return 0.0
-        self._deltas.append(self._pending)
-        self._spans.append(span_ms)
+        self._deltas = (*self._deltas, self._pending)[-WINDOW_SAMPLES:]
+        self._spans = (*self._spans, span_ms)[-WINDOW_SAMPLES:]
         self._pending = 0
-        if len(self._deltas) > WINDOW_SAMPLES:
-            del self._deltas[0], self._spans[0]
         total = sum(self._deltas)
         if total == 0:
-            self._deltas.clear()
-            self._spans.clear()
+            self._deltas = self._spans = ()
             self.rate = 0.0
         else:
             self.rate = total * 1000.0 / max(sum(self._spans), 1.0)
         return self.rate
 
-    # A checkpoint of the model copies thousands of meters. Pickle's own way takes them apart by name, at twice the time.
-    def __getstate__(self) -> tuple[float, int, int, list[int], list[float]]:
+    # A checkpoint of the model pickles four meters for each connection. Pickle's own way takes them apart by name, at twice the time.
+    def __getstate__(self) -> tuple[float, int, int, tuple[int, ...], tuple[float, ...]]:
         return self.rate, self._counter, self._pending, self._deltas, self._spans
 
-    def __setstate__(self, state: tuple[float, int, int, list[int], list[float]]) -> None:
+    def __setstate__(self, state: tuple[float, int, int, tuple[int, ...], tuple[float, ...]]) -> None:
         self.rate, self._counter, self._pending, self._deltas, self._spans = state
 
 
 class TimeSeries:
-    """The last samples of a value, with their times. In arrays, because a checkpoint of the model copies thousands of series."""
+    """The last samples of a value, with their times."""
 
     __slots__ = ("_points_max", "times_ms", "values")
 
@@ -98,9 +96,3 @@ class TimeSeries:
 
     def __len__(self) -> int:
         return len(self.values)
-
-    def __getstate__(self) -> tuple[int, bytes, bytes]:
-        return self._points_max, self.times_ms.tobytes(), self.values.tobytes()
-
-    def __setstate__(self, state: tuple[int, bytes, bytes]) -> None:
-        self._points_max, self.times_ms, self.values = state[0], array("d", state[1]), array("d", state[2])

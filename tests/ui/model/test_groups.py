@@ -5,9 +5,9 @@ from __future__ import annotations
 from kafkalab.ui.features.groups.rows import trend_per_minute
 from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.groups import _Watermarks
+from kafkalab.ui.model.groups import _Watermarks, lag_samples
 from kafkalab.ui.model.links import Link
-from kafkalab.ui.model.rates import SAMPLE_INTERVAL_MS
+from kafkalab.ui.model.rates import HISTORY_POINTS_MAX, SAMPLE_INTERVAL_MS
 from tests.support.window import telemetry_samples as samples
 
 
@@ -55,3 +55,21 @@ def test_lag_in_time_is_read_between_two_samples() -> None:
     assert marks.passed_at(200) == -1.0, "nothing is behind"
     marks.add(60_000.0, 300)
     assert marks.passed_at(200) == 60_000.0 - SAMPLE_INTERVAL_MS, "nothing came in the minute before"
+
+
+def test_the_curves_of_a_partition_are_its_lag_at_each_sample() -> None:
+    model = ClusterModel()
+    cluster = samples.running(model)
+    group = model.groups["billing"]
+    place, seen = next(iter(group.partitions.values())), []
+    for number in range(HISTORY_POINTS_MAX + 20):
+        if number < 12:
+            cluster.members = 0 if number < 8 else 3
+            cluster.advance(SAMPLE_INTERVAL_MS)
+            cluster.feed(model)
+        else:
+            model.apply([], {}, 0, model.now_ms + SAMPLE_INTERVAL_MS)
+        seen.append((model.now_ms, place.lag, place.lag_ms))
+        if number == 11:
+            assert list(lag_samples(group, place))[-11:] == seen[-11:] and len({lag for _, lag, _ in seen}) > 5
+    assert list(lag_samples(group, place)) == seen[-HISTORY_POINTS_MAX:]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import asdict
 from functools import partial
 
@@ -120,12 +121,14 @@ def test_the_oldest_moments_go_and_the_first_one_left_knows_what_happened_before
 
 def test_checkpoints_keep_to_their_share_of_the_size(story: Story) -> None:
     history, start_ms = story.history, story.history.start_ms
+    assert history.checkpoints[0].pack(math.inf)
     history.set_bounds(30, 20 * history.checkpoints[0].size_bytes / 1e6)
     for _ in range(8):
-        story.run(250)
         history.take_checkpoint()
+        history.checkpoints[-1].pack(math.inf)
+        story.run(250)
     assert 2 <= len(history.checkpoints) <= 5
-    assert history.start_ms == start_ms and history.checkpoints[-1].at_ms == history.end_ms
+    assert history.start_ms == start_ms and history.checkpoints[-1].at_ms == history.end_ms - 250
 
 
 def test_two_moments_differ_in_leaders_assignments_settings_and_offsets(story: Story) -> None:

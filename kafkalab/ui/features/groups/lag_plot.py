@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.groups import lag_samples
 from kafkalab.ui.theme.fonts import mono_font
 from kafkalab.ui.theme.formats import format_clock_second
 from kafkalab.ui.theme.plain_text import visible
@@ -105,16 +106,15 @@ class LagPlot(QWidget):
             self._plot.removeItem(self._curves.pop(tp))
         highest = 0.0
         for tp, entry in sorted(entries):
-            history = entry.lag_history if self._unit is LagUnit.RECORDS else entry.lag_ms_history
             curve = self._curves.get(tp)
             if curve is None:
                 # The legend renders HTML, and a member can name any topic in its assignment.
                 name = html.escape(visible(str(tp)))
                 curve = self._curves[tp] = self._plot.plot([], [], name=name, pen=self._pen(len(self._curves)))
-            divisor = 1.0 if self._unit is LagUnit.RECORDS else 1000.0
-            values = [value / divisor for value in history.values]
+            samples = list(lag_samples(group, entry))
+            values = [lag if self._unit is LagUnit.RECORDS else lag_ms / 1000 for _, lag, lag_ms in samples]
             highest = max(highest, max(values, default=0.0))
-            curve.setData([at_ms / 1000 for at_ms in history.times_ms], values)
+            curve.setData([at_ms / 1000 for at_ms, _, _ in samples], values)
         now_s = now_ms / 1000
         self._plot.setXRange(now_s - SPAN_S, now_s, padding=0)
         floor = 10.0 if self._unit is LagUnit.RECORDS else 1.0

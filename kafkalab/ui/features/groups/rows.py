@@ -52,7 +52,7 @@ def _trend_tone(group: Group) -> Tone:
 
 
 def _has_lag(group: Group) -> bool:
-    return any(place.committed >= 0 and place.lag_history for place in group.partitions.values())
+    return any(place.committed >= 0 and place.lag_changes.length for place in group.partitions.values())
 
 
 LAG_COLUMN: Final = 5
