@@ -124,6 +124,6 @@ def delivery_ms(facts: Facts, topic: str) -> Value:
     """The time from the newest record's timestamp to the next answer with records that a consumer of the topic has got."""
     if not (found := _matches(facts, topic)):
         return None
-    fetches = (row for row in facts.rows if row.api == "Fetch" and not row.is_idle and not row.error and topic in row.topics)
+    fetches = (row for row in facts.rows if row.api == "Fetch" and row.is_delivered and not row.is_idle and topic in row.topics)
     delays = (row.at_ms + row.latency_ms - found[-1].timestamp_ms for row in fetches)
     return next((round(delay) for delay in delays if delay >= 0), None)
