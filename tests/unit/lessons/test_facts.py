@@ -1,0 +1,14 @@
+"""A lesson that is left open for hours keeps a bounded history, and its counts stay right."""
+
+from kafkalab.lessons import facts
+from kafkalab.lessons.facts import Journal
+
+
+def test_counts_outlast_the_items_and_reach_back_to_any_moment(monkeypatch):
+    monkeypatch.setattr(facts, "KEPT_MAX", 4)
+    journal = Journal()
+    journal.extend(range(3))
+    assert journal.count("even", lambda number: number % 2 == 0, 3) == 2
+    journal.extend(range(3, 10))
+    assert (len(journal), journal.until(8), journal.until(3)) == (10, [6, 7], [])
+    assert [journal.count("even", None, end) for end in (0, 3, 10)] == [0, 2, 5]
