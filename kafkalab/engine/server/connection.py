@@ -577,7 +577,8 @@ class ServerConnection(asyncio.Protocol):
         if transport is None:
             return
         sock = transport.get_extra_info("socket")
-        if sock is not None:
+        # A faulty link can still hold back the news that the peer has closed the socket.
+        if sock is not None and sock.fileno() >= 0:
             sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _LINGER_RESET)
         self.drop()
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import socket
 import struct
 import sys
 import time
@@ -21,6 +22,7 @@ from kafkalab.engine.log.disk.region import REGION_BYTES_MIN
 from kafkalab.engine.log.disk.storage import FileStorage
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.server.connection import _LINGER_RESET
 from kafkalab.engine.server.faulty_links import HELD_BYTES_MAX, NodeLinks, party_of, party_of_first_bytes
 from kafkalab.engine.server.loop_clock import LoopClock
 from kafkalab.engine.server.node_network import NodeNetwork
@@ -360,6 +362,25 @@ def test_a_node_that_ends_lets_go_of_what_it_held_back(run: Callable[[Scenario],
         with suppress(ConnectionResetError):
             assert await reader.read() == b""
         writer.close()
+
+    run(scenario)
+
+
+def test_a_node_can_be_killed_while_a_slow_link_hides_that_a_socket_is_gone(run: Callable[[Scenario], None]) -> None:
+    async def scenario(world: World) -> None:
+        reader, writer = await connect(world)
+        writer.write(metadata(1, "a"))
+        await answer(reader)
+        (accepted,) = world.served.listener.connections
+        assert accepted.transport is not None
+        sock = accepted.transport.get_extra_info("socket")
+        world.wrong(LinkFault(CLIENTS, 1, delay_ms=60_000))
+        writer.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _LINGER_RESET)
+        writer.transport.abort()
+        await until(lambda: sock.fileno() < 0)
+        assert accepted.transport is not None
+        world.served.listener.reset()
+        assert accepted.transport is None
 
     run(scenario)
 
