@@ -62,10 +62,14 @@ class RestartableHost(ForwardedCommands):
     use), or if its process has died.
 
     :param process: a process for the first start, which is already loading the engine.
+    :param is_temporary: whether options without a folder mean a temporary one, and not the user's.
     """
 
-    def __init__(self, options: ClusterOptions, reader: DeferredReader, process: ChildProcess | None = None) -> None:
+    def __init__(
+        self, options: ClusterOptions, reader: DeferredReader, process: ChildProcess | None = None, *, is_temporary: bool = False
+    ) -> None:
         self.options = options
+        self._is_temporary = is_temporary
         self.failure: HostError | None = None
         """Why the last start failed; None if it did not."""
         self.on_ended: Callable[[str], None] = lambda why: None
@@ -93,7 +97,8 @@ class RestartableHost(ForwardedCommands):
             if self._host is not None:
                 self._host.close()
             process, self._process = self._process, None
-            host = RemoteClusterHost(with_folder(self.options), process=process, hub=self._hub, on_ended=lambda why: self.on_ended(why))
+            options = self.options if self._is_temporary else with_folder(self.options)
+            host = RemoteClusterHost(options, process=process, hub=self._hub, on_ended=lambda why: self.on_ended(why))
             self._reader.attach(self._hub)
             self._host, self.failure = host, None
             try:

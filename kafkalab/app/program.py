@@ -28,9 +28,10 @@ from kafkalab.engine.cluster.processes.signals import end_signals
 from kafkalab.engine.cluster.remote.remote_host import start_host_process
 from kafkalab.engine.cluster.saved.entry import SavedCluster
 from kafkalab.engine.cluster.saved.library import Library
+from kafkalab.lessons.catalogue import find_lesson
 from kafkalab.ui.bridge.saved_clusters import Switcher
 from kafkalab.ui.bridge.settings import WindowSettings
-from kafkalab.ui.language import SYSTEM, tr_message
+from kafkalab.ui.language import SYSTEM, current_language, tr_message
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.shell.appearance import use_saved_scale
 from kafkalab.ui.theme.translator import apply_language
@@ -56,8 +57,8 @@ class _Program:
     on_shown: Callable[[Any], None] | None
     recordings: Recordings
 
-    async def run(self, entry: SavedCluster, process: ChildProcess | None) -> int:
-        session = self._open(entry, process)
+    async def run(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None) -> int:
+        session = self._open(entry, process, lesson)
         with _signals_call(lambda: session.quit()):
             while (switch := await session.run()) is not None:
                 # The old window stays until the new one covers it.
@@ -66,9 +67,10 @@ class _Program:
                 if switch.complaint:
                     session.window.tell(switch.complaint, error=True)
         self.recordings.close()
+        session.lessons.wait_until_removed()
         return 0
 
-    def _open(self, entry: SavedCluster, process: ChildProcess | None) -> Session:
+    def _open(self, entry: SavedCluster, process: ChildProcess | None, lesson: str | None = None) -> Session:
         switcher = Switcher(self.library, entry)
         session: Session
         if entry.options is None:
@@ -79,9 +81,11 @@ class _Program:
             session = DesktopApp(self.app, switcher, self.settings, process)
         session.window.log_file = self.log_file
         self.recordings.offer(session.window.context)
+        session.lessons.opened.connect(lambda opened: self.recordings.offer(opened.window.context))
         if self.on_shown is not None:
             self.on_shown(session)
-        session.window.show()
+        if lesson is None or not session.lessons.start(find_lesson(lesson, current_language())):
+            session.window.show()
         return session
 
 
@@ -155,6 +159,7 @@ def run(
     process: ChildProcess | None = None,
     log_file: Path | None = None,
     resets_window: bool = False,
+    lesson: str | None = None,
 ) -> int:
     """Run the desktop program and return its exit status.
 
@@ -164,6 +169,7 @@ def run(
     :param process: the cluster's process, if it was started before this module was imported.
     :param log_file: the file that standard error is redirected to, if any.
     :param resets_window: whether to forget the window's layout and preferences first. What the user has saved stays.
+    :param lesson: the id or the file of a lesson to begin with.
     """
     if process is None and not isinstance(options, Attachment):
         process = start_host_process()
@@ -186,6 +192,6 @@ def run(
     try:
         with loop, collecting_rarely():
             program = _Program(app, settings, library, log_file, on_shown, Recordings(app, settings))
-            return int(loop.run_until_complete(program.run(entry, process)))
+            return int(loop.run_until_complete(program.run(entry, process, lesson)))
     finally:
         asyncio.set_event_loop(None)

@@ -16,6 +16,7 @@ from typing import Final, TypeVar
 from PySide6.QtCore import QObject, QSettings, QTimer
 from PySide6.QtWidgets import QApplication
 
+from kafkalab.app.lessons import LessonHost
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.ui.bridge.command_gateway import CommandGateway
 from kafkalab.ui.bridge.event_pump import EventPump, HubReader
@@ -57,6 +58,7 @@ class Session(QObject):
         meter = FrameMeter()
         self.window = MainWindow(cluster, gateway, settings, meter=meter)
         self.pump = EventPump(reader, self.window.history, meter=meter, parent=self)
+        self.lessons = LessonHost(self.window)
         install_switching(self.window.context, switcher)
         keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)
@@ -178,8 +180,10 @@ class Session(QObject):
         """The user logs off or shuts the machine down. Windows ends this process when this returns, so the cluster is stopped here."""
         self._switch = None
         if not self._done.is_set():
+            self.lessons.leave()
             self.window.save_settings()
             self._end_all()
+            self.lessons.wait_until_removed()
             self._done.set()
 
     def _quit_now(self) -> None:

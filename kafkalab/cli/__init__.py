@@ -74,6 +74,9 @@ def app(
     reset_window: Annotated[
         bool, typer.Option("--reset-window", help="Forget layout and preferences; keep clusters, filters, templates, formats and programs.")
     ] = False,
+    first_lesson: Annotated[
+        str | None, typer.Option("--lesson", metavar="NAME|FILE", help="Begin with this lesson; kafkalab lesson lists them.")
+    ] = None,
     log_level: LogLevel = "info",
 ) -> None:
     """The window, over a cluster that is kept in your user data folder unless --data-dir says otherwise."""
@@ -85,6 +88,8 @@ def app(
     _set_up_log(log_level)
     attaches = attach is not None or read_only or command_config is not None
     options = read_attachment(attach, read_only, given, command_config) if attaches else read_options("app", given, os.environ)
+    if first_lesson is not None:
+        _check_lesson(first_lesson)
     if (why := no_display(os.environ)) is not None:
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED)
@@ -103,7 +108,18 @@ def app(
         typer.echo(f"kafkalab app: {why}", err=True)
         raise typer.Exit(EXIT_FAILED) from error
 
-    raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window))
+    raise typer.Exit(run_window(options, process=process, log_file=log_file, resets_window=reset_window, lesson=first_lesson))
+
+
+def _check_lesson(name: str) -> None:
+    from kafkalab.lessons.catalogue import find_lesson
+    from kafkalab.lessons.errors import LessonError
+
+    try:
+        find_lesson(name).read()
+    except (ValueError, LessonError) as error:
+        typer.echo(f"kafkalab app: {error}", err=True)
+        raise typer.Exit(EXIT_USAGE) from None
 
 
 @commands.command()

@@ -58,6 +58,8 @@ class Docks:
         """Put a lesson's panel at the right edge, where it stays."""
         self.guide = QDockWidget(self._window, features=QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
         self.guide.setObjectName("dock.guide")
+        # Otherwise it would take the inspector's width each time that closes.
+        panel.setFixedWidth(GUIDE_WIDTH)
         self.guide.setWidget(panel)
         self.guide.setTitleBarWidget(QWidget())
         self.reset()
@@ -70,7 +72,6 @@ class Docks:
             dock.setVisible(title not in (INSPECTOR, TIMELINE, *hidden))
         if self.guide is not None:
             self._window.addDockWidget(_AREAS[INSPECTOR], self.guide, Qt.Orientation.Horizontal)
-            self._window.resizeDocks([self.guide], [GUIDE_WIDTH], Qt.Orientation.Horizontal)
         self.resize()
 
     def resize(self) -> None:

@@ -1,0 +1,139 @@
+"""The window of a lesson, over a temporary cluster in a process of its own."""
+
+from __future__ import annotations
+
+import shutil
+import threading
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import cast
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+from kafkalab.app.hosts import DeferredReader, RestartableHost
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, roles_of_nodes
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.lesson import Lesson
+from kafkalab.lessons.play import first_view
+from kafkalab.lessons.run import LessonRun
+from kafkalab.lessons.stage import LessonStage
+from kafkalab.lessons.view import LessonView, Phase
+from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
+from kafkalab.ui.bridge.event_pump import EventPump
+from kafkalab.ui.bridge.frame_meter import FrameMeter
+from kafkalab.ui.bridge.guest_settings import GuestSettings
+from kafkalab.ui.bridge.programs import Programs
+from kafkalab.ui.features.learn.guide import Guide
+from kafkalab.ui.language import tr
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.theme.plain_text import window_title
+
+
+class LessonWindow(QObject):
+    """Takes the size and the preferences of the window that it replaces, and stores nothing else.
+
+    :param process: one that has loaded the engine already.
+    """
+
+    _view_came = Signal(object)  # LessonView
+    _cluster_ended = Signal(object)  # A signal of str would drop the template of the reason.
+
+    def __init__(self, entry: LessonEntry, lesson: Lesson, replaced: MainWindow, process: ChildProcess | None) -> None:
+        super().__init__()
+        self._lesson = lesson
+        self._run: LessonRun | None = None
+        self._has_ended = False
+        self._hides_set_up = lesson.is_mystery
+        options, reader, self.cluster, meter = lesson.options, DeferredReader(), ClusterModel(), FrameMeter()
+        self.host = RestartableHost(options, reader, process, is_temporary=True)
+        self.host.on_ended = self._cluster_ended.emit
+        self.gateway = CommandGateway(self.host, parent=self, node_name=self.cluster.node_name)
+        # The cluster starts while the window is built.
+        self.gateway.start_cluster()
+        for node_id, roles in roles_of_nodes(options.brokers, options.controllers, combined=options.combined).items():
+            self.cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles)
+        own = {"layout/geometry": replaced.saveGeometry(), "offers": False}
+        self.window = MainWindow(self.cluster, self.gateway, GuestSettings(replaced.settings, own), meter=meter)
+        self.window.setWindowTitle(window_title(f"{lesson.title} – KafkaLab"))
+        self.window.log_file = replaced.log_file
+        context = self.window.context
+        context.restrict(pages=lambda page, tab: "", actions=_why_not_in_lesson)
+        self.guide = Guide(context, entry, is_mystery=lesson.is_mystery)
+        self.guide.show_view(first_view(lesson))
+        self.window.strip.newest.setHidden(self._hides_set_up)
+        self.window.docks.add_guide(self.guide.panel)
+        self._pump = EventPump(reader, self.window.history, meter=meter, parent=self)
+        self._pump.changed.connect(self.window.apply)
+        self._pump.start()
+        self.gateway.finished.connect(self._command_finished)
+        self._view_came.connect(self._show_view, Qt.ConnectionType.QueuedConnection)
+        self._cluster_ended.connect(self._show_problem, Qt.ConnectionType.QueuedConnection)
+
+    def end(self) -> threading.Thread:
+        """Close the window at once. The thread that is returned ends the cluster and removes its folder."""
+        self._has_ended = True
+        self._pump.stop()
+        if self._run is not None:
+            self._run.close()
+        self.gateway.blockSignals(True)
+        self.window.finish_closing()
+        self.window.settings.save()
+        self.window.deleteLater()
+        ending = threading.Thread(target=self._remove_cluster, name="kafkalab-lesson-end")
+        ending.start()
+        return ending
+
+    def _remove_cluster(self) -> None:
+        # Its files are thrown away, so nothing is gained by a controlled shutdown, which takes long while nodes are cut off.
+        folder: Path | None = None
+        with suppress(HostError):
+            folder = self.host.data_dir
+            self.host.kill_all()
+        self.host.close()
+        self.gateway.close()
+        if folder is not None:
+            # The cluster's process removes it, unless that process has died.
+            shutil.rmtree(folder, ignore_errors=True)
+
+    def _command_finished(self, result: CommandResult) -> None:
+        if result.command.name != "start_cluster":
+            return
+        if result.failure is not None:
+            self.window.stage.banner.dismiss()
+            self._show_problem(str(result.failure))
+            return
+        self.window.data_folder = self.host.data_dir
+        programs = cast("Programs", self.window.context.services["programs"])
+        self._run = self.guide.run = LessonRun(self._lesson, LessonStage(self.host.running(), programs.roster), self._view_came.emit)
+        self._run.start()
+
+    def _show_view(self, view: LessonView) -> None:
+        if not self._has_ended:
+            # The page of a step shows things that the last telemetry has brought.
+            self._pump.pump_once()
+            if self._hides_set_up and view.phase is not Phase.PREPARING:
+                self._forget_set_up()
+            self.guide.show_view(view)
+
+    def _forget_set_up(self) -> None:
+        """Neither the timeline nor the past may tell how a mystery's fault was made."""
+        self._hides_set_up, history = False, self.window.history
+        self.window.context.player.go_live()
+        history.edit(ClusterModel.forget_timeline)
+        self._pump.pump_once()
+        history.take_checkpoint()
+        del history.checkpoints[:-1]
+        self.window.strip.refresh()
+        self.window.strip.newest.show()
+
+    def _show_problem(self, why: str) -> None:
+        if not self._has_ended:
+            self.guide.show_view(replace(self.guide.view or first_view(self._lesson), phase=Phase.BROKEN, problem=why))
+
+
+def _why_not_in_lesson(action: str) -> str:
+    return tr("A lesson's cluster has no sample traffic.") if action.startswith("traffic.") else ""

@@ -1,0 +1,111 @@
+"""Starts and ends lessons. A lesson's window takes the place of the user's, whose cluster and programs keep running."""
+
+from __future__ import annotations
+
+import threading
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.cluster.remote.remote_host import start_host_process
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.errors import LessonError
+from kafkalab.ui.language import tr_message
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
+
+if TYPE_CHECKING:
+    from kafkalab.app.lesson_window import LessonWindow
+
+_LATER = Qt.ConnectionType.QueuedConnection
+"""The click that asks comes from a window that may be deleted in answer."""
+
+
+class LessonHost(QObject):
+    """The lessons of one window of the user. One runs at a time."""
+
+    opened = Signal(object)  # LessonWindow
+
+    def __init__(self, home: MainWindow) -> None:
+        super().__init__(home)
+        self.current: LessonWindow | None = None
+        self._home = home
+        self._spare: ChildProcess | None = None
+        self._endings: list[threading.Thread] = []
+        self._is_closed = False
+        self._offer(home.context)
+        home.context.closing.connect(self._close)
+
+    def start(self, entry: LessonEntry) -> bool:
+        """Open a lesson, in the place of the one that runs. False if its file is refused; the window says why."""
+        if self._is_closed:
+            return False
+        self._prepare()
+        before = self.current
+        replaced = self._home if before is None else before.window
+        try:
+            lesson = entry.read()
+        except LessonError as error:
+            replaced.tell(tr_message(error.args[0]), error=True)
+            return False
+        from kafkalab.app.lesson_window import LessonWindow
+
+        process, self._spare = self._spare, None
+        opened = self.current = LessonWindow(entry, lesson, replaced, process)
+        self._offer(opened.window.context)
+        opened.guide.leave_asked.connect(self.leave, _LATER)
+        opened.window.closing.connect(self._quit, _LATER)
+        opened.window.show()
+        opened.guide.panel.focus_next_deed()
+        self._home.stand_in = opened.window
+        if before is None:
+            self._home.hide()
+        else:
+            self._end(before)
+        self.opened.emit(opened)
+        return True
+
+    def leave(self) -> None:
+        """End the lesson, and show the user's window where that of the lesson was."""
+        ended, self.current, home = self.current, None, self._home
+        if ended is None:
+            return
+        home.stand_in, appearance = None, ended.window.context.appearance
+        home.context.appearance.choose_theme(appearance.choice)
+        home.context.appearance.set_reduced_motion(appearance.reduced_motion)
+        lessons_of(home.context).reload()
+        home.restoreGeometry(ended.window.saveGeometry())
+        home.show()
+        self._end(ended)
+
+    def wait_until_removed(self) -> None:
+        """Return when the clusters of all lessons that have ended are gone."""
+        for ending in self._endings:
+            ending.join()
+
+    def _offer(self, context: WindowContext) -> None:
+        course = lessons_of(context)
+        course.start_asked.connect(self.start, _LATER)
+        course.start_likely.connect(self._prepare)
+
+    def _prepare(self) -> None:
+        """Loading the engine would take half of the time from the click to the first step."""
+        if self._spare is None and not self._is_closed:
+            self._spare = start_host_process()
+
+    def _end(self, ended: LessonWindow) -> None:
+        self._endings = [*filter(threading.Thread.is_alive, self._endings), ended.end()]
+
+    def _quit(self) -> None:
+        """The only window on the screen was closed. The user's window still asks if programs use its cluster."""
+        self.leave()
+        self._home.close()
+
+    def _close(self) -> None:
+        self._is_closed = True
+        self.leave()
+        spare, self._spare = self._spare, None
+        if spare is not None:
+            spare.close()

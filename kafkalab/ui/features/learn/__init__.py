@@ -1,0 +1,1 @@
+"""The Learn page, and the panel that leads through a lesson."""

@@ -1,0 +1,58 @@
+"""The deed of the present step as a command of Kafka's tools and in Python, to copy."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtGui import QGuiApplication, QTextOption
+from PySide6.QtWidgets import QButtonGroup, QPlainTextEdit, QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.widgets.basic import LinkLabel, segment_button
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
+
+HEIGHT: Final = 132
+
+
+class Equivalents(QWidget):
+    """Stays open from step to step, for a learner who works in a terminal."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._texts = ("", "")
+        self.kinds = QButtonGroup(self)
+        for number, title in enumerate((tr("Kafka's tools"), "Python")):
+            self.kinds.addButton(segment_button(title), number)
+        self.kinds.button(0).setChecked(True)
+        self.kinds.idClicked.connect(self._show)
+        self.copy = LinkLabel(tr("Copy"))
+        self.copy.clicked.connect(self._copy)
+        self.code = QPlainTextEdit(readOnly=True, tabChangesFocus=True)
+        self.code.setProperty("face", "mono")
+        self.code.setAccessibleName(tr("Code"))
+        self.code.setWordWrapMode(QTextOption.WrapMode.WrapAtWordBoundaryOrAnywhere)
+        self.code.setFixedHeight(HEIGHT)
+        vbox(hbox(*self.kinds.buttons(), STRETCH, self.copy, spacing=4), self.code, on=self, margins=0, spacing=6)
+        self._show()
+
+    def show_texts(self, tools: str, python: str) -> None:
+        """Show those of a step; either may be empty."""
+        if (tools, python) != self._texts:
+            self._texts = tools, python
+            self._show()
+
+    def _show(self) -> None:
+        text = self._texts[self.kinds.checkedId()]
+        # What is pasted into a terminal must not hold a character that was not to be seen.
+        self.code.setPlainText("\n".join(map(visible, text.expandtabs(4).split("\n"))))
+        is_other = any(self._texts)
+        self.code.setPlaceholderText(
+            tr("This step has no such form. See the other one.") if is_other else tr("This step has nothing to run.")
+        )
+        self.copy.setEnabled(bool(text))
+        self.copy.setText(tr("Copy"))
+
+    def _copy(self) -> None:
+        QGuiApplication.clipboard().setText(self.code.toPlainText())
+        self.copy.setText(tr("✓ copied"))

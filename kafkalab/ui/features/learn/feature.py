@@ -1,0 +1,111 @@
+"""Adds the place Learn, its rows in the sidebar, and the lessons to the palette."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from PySide6.QtWidgets import QFileDialog, QWidget
+
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.ui.bridge.course import Course
+from kafkalab.ui.itemmodels.palette import PaletteEntry
+from kafkalab.ui.itemmodels.sidebar import Place
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import FOLDER, LEARN, LESSONS, MYSTERIES, lessons_of
+from kafkalab.ui.shell.page_head import Heading
+from kafkalab.ui.shell.stage import Page
+from kafkalab.ui.widgets.actions import Action
+
+HELP_PAGE: Final = "lessons.md#in-the-window"
+
+
+def install(context: WindowContext) -> None:
+    """The window of a recording gets no page."""
+    if not context.has_cluster:
+        return
+    course = lessons_of(context)
+
+    def shelf(key: str) -> QWidget:
+        from kafkalab.ui.features.learn.shelves import Shelf
+
+        return Shelf(context, key)
+
+    def heading() -> Heading:
+        facts = ((tr("lessons: {progress}"), False), (tr("mysteries: {progress}"), True))
+        return Heading(
+            tr("Learn", "the place of the lessons"), [text.format(progress=_progress(course, of_mysteries=kind)) for text, kind in facts]
+        )
+
+    remark, rows = partial(_progress, course, of_mysteries=False), partial(_rows, course)
+    context.add_page(Page(LEARN, tr("Learn", "the place of the lessons"), heading, order=90, remark=remark, rows=rows, help_page=HELP_PAGE))
+    for key, title, order in ((LESSONS, tr("Lessons"), 10), (MYSTERIES, tr("Mysteries"), 20), (FOLDER, tr("From a folder"), 40)):
+        context.add_tab(LEARN, key, title, partial(shelf, key), order=order)
+    context.registry.add(
+        Action("learn.show", tr("Lessons"), partial(context.show_page, LEARN, LESSONS), menu="Help", order=10, in_palette=False),
+        Action(
+            "learn.folder",
+            tr("Open a folder of lessons…"),
+            partial(_ask_for_folder, context),
+            menu="File",
+            order=20,
+            on=[LEARN],
+            tip=tr("Lists the lessons that a teacher, or you, have written"),
+        ),
+    )
+    context.palette_sources.append(partial(_palette_entries, course))
+    context.link_shown.connect(partial(_show_card, context))
+
+
+def _progress(course: Course, *, of_mysteries: bool) -> str:
+    entries = [one for one in course.own if one.is_mystery == of_mysteries]
+    return tr("{done} of {total}").format(done=sum(map(course.is_done, entries)), total=len(entries))
+
+
+def _row_link(course: Course, entry: LessonEntry) -> Link:
+    return Link(LinkKind.PLACE, LEARN, other_id=course.own.index(entry))
+
+
+def _rows(course: Course) -> list[Place]:
+    """The part of the course that the window's lesson belongs to."""
+    current = course.current
+    return [
+        Place(_row_link(course, one), one.title, glyph="●" if one.key == current.key else "✓" if course.is_done(one) else "○")
+        for one in course.own
+        if current is not None and one.part == current.part
+    ]
+
+
+def _show_card(context: WindowContext, link: Link) -> None:
+    """A row of the sidebar only leads to its card: the arrow keys must not end the lesson in progress."""
+    if link.kind is LinkKind.PLACE and link.name == LEARN and link.other_id >= 0:
+        from kafkalab.ui.features.learn.shelves import Shelf
+
+        entry = lessons_of(context).own[link.other_id]
+        context.show_page(LEARN, MYSTERIES if entry.is_mystery else LESSONS)
+        if isinstance(shelf := context.content(LEARN), Shelf):
+            shelf.show_card(entry)
+
+
+def _palette_entries(course: Course) -> Iterator[PaletteEntry]:
+    for entry in (*course.own, *course.of_folder):
+        text, kind = (tr("Mystery: {title}"), tr("mystery")) if entry.is_mystery else (tr("Lesson: {title}"), tr("lesson"))
+        yield PaletteEntry(text.format(title=entry.title), kind, partial(course.start_asked.emit, entry))
+
+
+def _ask_for_folder(context: WindowContext) -> None:
+    course = lessons_of(context)
+
+    def take(text: str) -> None:
+        course.choose_folder(Path(text))
+        context.show_page(LEARN, FOLDER)
+
+    dialog = QFileDialog(context.window, tr("Open a folder of lessons"), str(course.folder or Path.home()))
+    dialog.setFileMode(QFileDialog.FileMode.Directory)
+    dialog.finished.connect(dialog.deleteLater)
+    dialog.fileSelected.connect(take)
+    dialog.open()

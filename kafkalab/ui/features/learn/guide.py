@@ -1,0 +1,209 @@
+"""Leads a window through the run of a lesson: its actions, the panel, the pages, and the ring."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Protocol
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QMenu, QPushButton
+
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.text import plain
+from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.ui.features.learn.panel import LessonPanel
+from kafkalab.ui.features.learn.pointer import Pointer
+from kafkalab.ui.features.learn.replay import SlowReplay
+from kafkalab.ui.features.learn.shelves import facts_of
+from kafkalab.ui.features.learn.sights import show_sight, subject_of
+from kafkalab.ui.language import tr, with_particles
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
+from kafkalab.ui.widgets.actions import Action
+from kafkalab.ui.widgets.basic import announce
+
+
+class GuidedRun(Protocol):
+    """What the learner can ask of a :class:`kafkalab.lessons.run.LessonRun`. Each call returns at once."""
+
+    def answer(self, index: int, /) -> None: ...
+
+    def do_it(self) -> None: ...
+
+    def test(self) -> None: ...
+
+    def next(self) -> None: ...
+
+
+class Guide(QObject):
+    """The caller passes each view of the run to :meth:`show_view`, in the Qt thread."""
+
+    leave_asked = Signal()
+
+    def __init__(self, context: WindowContext, entry: LessonEntry, *, is_mystery: bool) -> None:
+        super().__init__(context)
+        self._context = context
+        self._entry = entry
+        self._is_mystery = is_mystery
+        self._course = lessons_of(context)
+        self._course.current = entry
+        self._course.reload()
+        self.run: GuidedRun | None = None
+        self.view: LessonView | None = None
+        self._is_sight_due = False
+        """Whether the step's page has yet to open, because the model has not heard of its thing."""
+        self.pointer, self._replay = Pointer(context), SlowReplay(context.player)
+        self._add_actions()
+        self.panel = LessonPanel(context, entry.title, facts_of(self._course, entry))
+        self.panel.picked.connect(context.registry.refresh)
+        self.pointer.way_changed.connect(lambda: self.panel.show_way(self.pointer.way))
+        context.frame_changed.connect(self._show_due_sight)
+        context.hide_diagnoses(is_mystery)
+        self._add_menu()
+
+    def show_view(self, view: LessonView) -> None:
+        """Follow the run."""
+        before, self.view, step = self.view, view, view.step
+        is_ready = view.phase not in (Phase.PREPARING, Phase.BROKEN)
+        is_new = is_ready and (before is None or before.phase is Phase.PREPARING or before.index != view.index)
+        has_ended = step.is_done and not is_new and before is not None and not before.step.is_done
+        if all(one.is_done for one in view.steps) and (has_ended or is_new):
+            self._finish()
+        self.panel.show_view(view)
+        self._rebuild()
+        if is_new or has_ended or (before is not None and (before.phase, view.phase) == (Phase.ASKING, Phase.WORKING)):
+            self._show_step()
+            announce(self.panel, plain(step.explanation if step.is_done else step.text + step.question) or step.title)
+        elif not is_ready:
+            self.pointer.point_at(())
+
+    def _rebuild(self) -> None:
+        self._context.registry.refresh()
+        self.panel.rebuild()
+
+    def _finish(self) -> None:
+        self._context.hide_diagnoses(False)
+        self._course.start_likely.emit()
+        self._course.mark_done(self._entry)
+
+    # --- page and ring -----------------------------------------------------------------------------------
+
+    def _show_step(self) -> None:
+        self._replay.stop()
+        self.pointer.point_at(())
+        self._is_sight_due = True
+        self._show_due_sight()
+
+    def _show_due_sight(self) -> None:
+        if not self._is_sight_due or self.view is None:
+            return
+        step = self.view.step
+        # Showing a page changes the model's views, which must not lead here again.
+        self._is_sight_due = False
+        if step.page and not show_sight(self._context, step.page):
+            self._is_sight_due = True
+        elif self.view.phase is Phase.WORKING and not step.is_done:
+            self.pointer.point_at(step.point.split(), subject_of(step.page))
+
+    # --- actions -----------------------------------------------------------------------------------------
+
+    def _add_actions(self) -> None:
+        context, course, entry = self._context, self._course, self._entry
+        action, when, following = partial(Action, only_shows=True), self._when, course.after(entry)
+        context.registry.add(
+            action("lesson.focus", tr("Go to the lesson's panel"), lambda: self.panel.focus_next_deed(), shortcut="Ctrl+L"),
+            action(
+                "lesson.next",
+                tr("Next step"),
+                partial(self._command, self._go_on),
+                shortcut="Ctrl+Shift+Return",
+                label=self._next_label,
+                why_not=self._why_not_next,
+            ),
+            action(
+                "lesson.hint",
+                tr("Hint"),
+                self._show_hint,
+                label=lambda: tr("Another hint") if self.view is not None and self.panel.hints else tr("Hint"),
+                why_not=when(lambda step: not step.is_done and self.panel.hints < len(step.hints)),
+            ),
+            action(
+                "lesson.do", tr("Do it for me"), partial(self._command, lambda run: run.do_it()), why_not=when(lambda step: step.can_do)
+            ),
+            action("lesson.show", tr("Show the page of this step"), self._show_step, why_not=when(lambda step: step.page or step.point)),
+            action("lesson.replay", tr("Replay slowly"), self._play_again, why_not=when(lambda step: step.replay)),
+            action("lesson.reveal", tr("Show the diagnoses"), self._reveal, why_not=when(lambda _: context.hides_diagnoses)),
+            action("lesson.go_on", tr("Go on"), self._dismiss_surprise, in_palette=False),
+            action("lesson.tools", tr("The same with Kafka's tools"), lambda: None, checkable=True),
+            action("lesson.restart", tr("Start again"), partial(course.start_asked.emit, entry), tip=tr("On a new cluster")),
+            action(
+                "lesson.following",
+                tr("Next mystery") if self._is_mystery else tr("Next lesson"),
+                partial(course.start_asked.emit, following),
+                tip="" if following is None else following.title,
+                why_not=lambda: tr("This is the last one.") if following is None else "",
+            ),
+            action("lesson.leave", tr("Back to my cluster"), self.leave_asked.emit, tip=tr("Ends the lesson, and removes its cluster")),
+        )
+        context.registry.refresh()
+
+    def _add_menu(self) -> None:
+        """It stands where the user's window has the name of its cluster."""
+        registry, button = self._context.registry, QPushButton((tr("Mystery") if self._is_mystery else tr("Lesson")) + " ▾")
+        menu = QMenu(button, toolTipsVisible=True)
+        menu.addActions([registry[f"lesson.{name}"] for name in ("focus", "show", "restart", "following")])
+        menu.addSeparator()
+        menu.addAction(registry["lesson.leave"])
+        button.clicked.connect(lambda: menu.popup(button.mapToGlobal(button.rect().bottomLeft())))
+        self._context.top_bar.add_widget(button)
+
+    def _when(self, holds: Callable[[StepView], object]) -> Callable[[], str]:
+        return lambda: "" if self.view is not None and holds(self.view.step) else tr("The present step does not offer this.")
+
+    def _why_not_next(self) -> str:
+        if self.view is not None and self.view.phase is Phase.ASKING:
+            return tr("Choose an answer first.") if self.panel.choice is None else ""
+        return self._when(lambda step: step.can_test or step.can_go_on)()
+
+    def _next_label(self) -> str:
+        if (view := self.view) is not None and (view.phase is Phase.ASKING or view.step.can_test):
+            return with_particles(view.step.button) or tr("Answer", "a button")
+        return tr("Next step")
+
+    def _command(self, give: Callable[[GuidedRun], None]) -> None:
+        """The learner is to see what it does, so the window leaves the past."""
+        if self.run is not None:
+            self._replay.stop()
+            give(self.run)
+
+    def _go_on(self, run: GuidedRun) -> None:
+        if self.view is not None and self.view.phase is Phase.ASKING and self.panel.choice is not None:
+            run.answer(self.panel.choice)
+        elif self.view is not None and self.view.step.can_test:
+            self._show_step()
+            run.test()
+        else:
+            run.next()
+
+    def _show_hint(self) -> None:
+        assert self.view is not None, "the action needs a step"
+        announce(self.panel, plain(self.view.step.hints[self.panel.hints]))
+        self.panel.hints += 1
+        self._rebuild()
+
+    def _play_again(self) -> None:
+        assert self.view is not None and self.view.step.replay is not None, "the action needs a moment"
+        self._show_step()
+        if self._context.stage.tab.asks_cluster:
+            # That tab has no past.
+            show_sight(self._context, ["map"])
+        self._replay.play(*self.view.step.replay)
+
+    def _reveal(self) -> None:
+        self._context.hide_diagnoses(False)
+        self._rebuild()
+
+    def _dismiss_surprise(self) -> None:
+        self.panel.dismissed = () if self.view is None else self.view.surprise
+        self._rebuild()

@@ -1,0 +1,213 @@
+"""The panel at the right of a lesson's window: the steps that are done, the present one, and those to come."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtWidgets import QAbstractButton, QFrame, QPushButton, QWidget
+
+from kafkalab.lessons.text import Text
+from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.ui.features.learn.equivalents import Equivalents
+from kafkalab.ui.features.learn.prose import Prose
+from kafkalab.ui.features.learn.step_card import Countdown, StepCard, marked, words
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import FlowLayout, label
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
+from kafkalab.ui.widgets.tiles import WrappingButton
+
+PADDING: Final = 16
+
+
+class LessonPanel(QWidget):
+    """Shows a view of the run. Its buttons are those of the window's ``lesson.…`` actions."""
+
+    picked = Signal()
+
+    def __init__(self, context: WindowContext, title: str, facts: str) -> None:
+        super().__init__()
+        self._context = context
+        self.view: LessonView | None = None
+        self.card: StepCard | None = None
+        self.hints = 0
+        """How many of the present step are on show."""
+        self.choice: int | None = None
+        self.dismissed: Text = ()
+        """The surprise after which the learner has chosen to go on."""
+        self._way = ""
+        self._way_button: WrappingButton | None = None
+        self._way_label = label()
+        self._opened: set[str] = set()
+        set_background(self, "panel")
+        self.setAccessibleName(tr("Lesson"))
+        close = self._button("lesson.leave", "hint", "✕")
+        head = vbox(
+            hbox(label(facts, "muted"), STRETCH, close), label(title, "title", wrap=True), margins=(PADDING, 12, PADDING, 4), spacing=0
+        )
+        self._content = QWidget()
+        self._scroll = scroll_area(self._content, tr("Steps of the lesson"))
+        self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self._scroll.verticalScrollBar().rangeChanged.connect(self._scroll_to_card)
+        self._follows_card = True
+        self.equivalents = Equivalents()
+        self.equivalents.hide()
+        context.registry["lesson.tools"].toggled.connect(self.equivalents.setVisible)
+        links = hbox(self._button("lesson.restart", "link"), STRETCH, self._button("lesson.tools", "link"))
+        foot = vbox(self.equivalents, links, margins=(PADDING, 8, PADDING, 10), spacing=8)
+        vbox(head, (self._scroll, 1), foot, on=self, margins=0, spacing=0)
+        context.theme_changed.connect(self.rebuild)
+
+    def show_view(self, view: LessonView) -> None:
+        """Show the state of the run."""
+        before, self.view = self.view, view
+        if before is None or before.index != view.index:
+            self.hints, self.choice = 0, None
+        if view.step.is_task and not (before is not None and before.step.is_task and before.index == view.index):
+            # Left open, the commands would give the solution away.
+            self._context.registry["lesson.tools"].setChecked(False)
+        if not view.surprise:
+            self.dismissed = ()
+        self.equivalents.show_texts(view.step.tools, view.step.python)
+        self._follows_card = True
+
+    def show_way(self, way: str) -> None:
+        """Say where the control is that the ring points at."""
+        self._way = way
+        if self._way_button is not None:
+            self._way_label.setText(f"◎ {way}" if way else "◎ " + tr("Show the page of this step"))
+
+    def rebuild(self) -> None:
+        """Make the steps anew, with the buttons of the actions that are enabled now."""
+        if (view := self.view) is None:
+            return
+        self.card = self._way_button = None
+        parts: list[QWidget] = [self._prose(view.intro)] if view.intro else []
+        for number, step in enumerate(view.steps):
+            if number == view.index and view.phase is not Phase.FINISHED:
+                parts += self._present(view)
+            else:
+                parts += self._done_row(step) if step.is_done else [marked("○", "muted", words(step.title, "muted"))]
+        if all(step.is_done for step in view.steps):
+            parts.append(self._notice(words(tr("You have finished."), "strong"), "ok", "lesson.following", "lesson.leave"))
+        self._replace(parts)
+
+    def focus_next_deed(self) -> None:
+        """Give the keyboard to what the learner most likely does next."""
+        buttons = [one for one in self._content.findChildren(QAbstractButton) if one.isEnabled() and not one.isHidden()]
+        roles = {one.property("role"): one for one in reversed(buttons)}
+        (roles.get("primary") or roles.get("choice") or self._scroll).setFocus(Qt.FocusReason.OtherFocusReason)
+
+    # --- parts -----------------------------------------------------------------------------------------
+
+    def _present(self, view: LessonView) -> list[QWidget]:
+        parts: list[QWidget] = []
+        if view.surprise and view.surprise != self.dismissed:
+            content = QWidget()
+            vbox(words(tr("Something unexpected has happened."), "strong"), self._prose(view.surprise), on=content, margins=0, spacing=4)
+            parts.append(self._notice(content, "warn", "lesson.go_on", "lesson.restart"))
+        if view.phase is Phase.PREPARING:
+            step, text = view.step, tr("Setting this step up…") if view.index else tr("Setting up the lesson's cluster…")
+            parts.append(marked("●", "accent", words(step.title, "strong")))
+            parts.append(marked("", "", Countdown(step.wait, step.wait_ends_ms) if step.wait else words(text, "muted")))
+        elif view.phase is not Phase.BROKEN:
+            parts.append(self._card(view))
+        if view.problem:
+            parts.append(self._notice(words(tr_message(view.problem), ""), "error", "lesson.restart"))
+        return parts
+
+    def _card(self, view: LessonView) -> StepCard:
+        card = self.card = StepCard(view, self._prose, hints=self.hints, picked=self.choice)
+        card.picked.connect(self._pick)
+        if view.step.point and not view.step.is_done and view.phase is Phase.WORKING:
+            self._way_label = label("", "accent", wrap=True)
+            self._way_button = self._flat(tr("Show the page of this step"), self._way_label, self._context.registry["lesson.show"].trigger)
+            card.column.addWidget(self._way_button)
+            self.show_way(self._way)
+        if view.is_busy and not view.step.wait:
+            card.column.addWidget(words(tr("Working…"), "muted"))
+        registry, row = self._context.registry, FlowLayout()
+        for name in ("lesson.hint", "lesson.reveal", "lesson.do", "lesson.replay"):
+            if registry[name].isEnabled():
+                row.addWidget(self._button(name))
+        if (registry["lesson.next"].isEnabled() or view.phase is Phase.ASKING) and not all(step.is_done for step in view.steps):
+            row.addWidget(self._button("lesson.next", "primary"))
+        card.column.addLayout(row)
+        return card
+
+    def _done_row(self, step: StepView) -> list[QWidget]:
+        """A click shows what the step said."""
+        title = marked("✓", "ok", words(step.title, "muted"))
+        row = self._flat(tr("{step}: done").format(step=step.title), title, partial(self._fold, step.id))
+        row.setObjectName(f"step.{step.id}")
+        return [row, *(marked("", "", self._prose(text)) for text in (step.text, step.explanation) if text and step.id in self._opened)]
+
+    def _notice(self, content: QWidget, tone: str, *actions: str) -> QFrame:
+        frame, row = QFrame(), FlowLayout()
+        frame.setProperty("role", "step" if tone == "ok" else f"diagnosis-{tone}")
+        frame.setObjectName("notice")
+        for number, name in enumerate(one for one in actions if self._context.registry[one].isEnabled()):
+            row.addWidget(self._button(name, "primary" if tone == "ok" and not number else ""))
+        vbox(marked({"ok": "✓", "warn": "▲", "error": "✕"}[tone], tone, content), row, on=frame, margins=12, spacing=9)
+        return frame
+
+    def _button(self, name: str, role: str = "", text: str | None = None) -> QPushButton:
+        button = ActionButton(self._context.registry[name], text=text)
+        button.setProperty("role", role)
+        button.setAutoDefault(True)
+        return button
+
+    def _flat(self, name: str, content: QWidget, run: Callable[[], object]) -> WrappingButton:
+        button = WrappingButton(name, content, margins=0)
+        button.setProperty("role", "row")
+        button.clicked.connect(lambda: run())
+        return button
+
+    def _prose(self, text: Text, *, tone: str = "text", is_strong: bool = False) -> Prose:
+        made = Prose(text, self._context.theme, tone=tone, is_strong=is_strong)
+        made.lesson_chosen.connect(lessons_of(self._context).open)
+        return made
+
+    # --- changing --------------------------------------------------------------------------------------
+
+    def _pick(self, number: int) -> None:
+        self.choice = number
+        self.picked.emit()
+
+    def _fold(self, step_id: str) -> None:
+        self._opened ^= {step_id}
+        self._follows_card = False
+        self.rebuild()
+
+    def _replace(self, parts: list[QWidget]) -> None:
+        """Keep the scroll position and the keyboard's place."""
+        old, focus, bar = self._content, self.window().focusWidget(), self._scroll.verticalScrollBar()
+        had_focus = focus is not None and (focus is self._scroll or old.isAncestorOf(focus))
+        name, position = "" if focus is None else focus.objectName(), bar.value()
+        if had_focus:
+            self._scroll.setFocus()
+        # Later, because the change may come from a click on one of its buttons.
+        self._scroll.takeWidget().deleteLater()
+        content = self._content = QWidget()
+        set_background(content, "panel")
+        vbox(*parts, STRETCH, on=content, margins=(PADDING, 6, PADDING, 6), spacing=10)
+        self._scroll.setWidget(content)
+        bar.setValue(position)
+        if had_focus and name and (same := content.findChild(QAbstractButton, name)) is not None and same.isEnabled():
+            same.setFocus()
+        elif had_focus:
+            self.focus_next_deed()
+        QTimer.singleShot(0, self, self._scroll_to_card)
+
+    def _scroll_to_card(self) -> None:
+        """All of the card and the notices if there is room, and else their top."""
+        content, bar = self._content, self._scroll.verticalScrollBar()
+        shown = [*content.findChildren(StepCard), *content.findChildren(QFrame, "notice")]
+        if shown and self._follows_card:
+            top, bottom = min(one.y() for one in shown), max(one.geometry().bottom() for one in shown)
+            bar.setValue(min(top - 6, max(bar.value(), bottom + 8 - self._scroll.viewport().height())))

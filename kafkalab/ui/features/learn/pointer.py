@@ -1,0 +1,252 @@
+"""Points at the control that a step names: a ring around the next thing to click, and the way there in words."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final, NamedTuple, Protocol, TypeVar, cast
+
+from PySide6.QtCore import QObject, QPoint, QRect, QRectF, Qt, QTimer, Signal
+from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLineEdit, QMenu, QWidget
+
+from kafkalab.ui.bridge.programs import Programs
+from kafkalab.ui.features.learn.sights import TABS, node_named, select_program
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.menus import MenuBar
+from kafkalab.ui.shell.sidebar import Sidebar
+from kafkalab.ui.shell.stage import CLIENTS, GROUP, TOPIC
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.plain_text import without_mnemonic
+from kafkalab.ui.theme.style import applied_theme
+from kafkalab.ui.theme.tokens import RADIUS_CARD, STROKE_RING
+
+FOLLOW_MS: Final = 150
+HALO: Final = 6
+HALO_ALPHA: Final = 70
+Widget = TypeVar("Widget", bound=QWidget)
+
+_OF_NODE: Final[Mapping[str, str]] = {
+    **{verb: f"node.{verb}" for verb in ("kill", "stop", "pause", "restart")},
+    **{verb: f"link.{verb}" for verb in ("isolate", "cut", "delay", "heal")},
+    "power-loss": "node.power_loss",
+}
+_OF_PROGRAM: Final[Mapping[str, str]] = {
+    **{f"{verb}-program": f"programs.{verb}" for verb in ("start", "stop", "crash", "duplicate")},
+    "program-settings": "programs.edit",
+}
+_OF_TOPIC: Final[Mapping[str, str]] = {
+    "write": "records.write",
+    "generate": "records.generate",
+    "add-partitions": "topics.add_partitions",
+    "delete-records": "topics.delete_records",
+    "elect-leaders": "topics.elect",
+    "roll": "log.roll",
+    "clean": "log.clean",
+}
+_OTHERS: Final[Mapping[str, str]] = {
+    "heal": "link.heal_all",
+    "restart-all": "cluster.restart_down",
+    "add-broker": "broker.add",
+    "create-topic": "topic.create",
+    "add-producer": "programs.add_producer",
+    "add-consumer": "programs.add_consumer",
+    "reset-offsets": "groups.reset",
+    "add-rule": "rules.add",
+    "break": "rules.break",
+    "connect": "clients.connect",
+    "palette": "go.palette",
+    "timeline": "view.timeline",
+}
+"""The ids of the actions for the words of :data:`kafkalab.lessons.sights.CONTROLS`."""
+
+
+class _ChoosesSetting(Protocol):
+    def choose_setting(self, name: str) -> None: ...
+
+
+class Target(NamedTuple):
+    """What to click next."""
+
+    widget: QWidget
+    way: Sequence[str]
+    area: QRect | None = None
+    """The part of the widget, if not all of it."""
+    entry: QAction | None = None
+    """What to choose in the menu that opens."""
+
+
+class Ring(QWidget):
+    """Lies above the other children of a window or menu, and takes no click."""
+
+    def __init__(self, parent: QWidget) -> None:
+        super().__init__(parent)
+        self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.hide()
+
+    def surround(self, area: QRect) -> None:
+        """Appear around an area of the parent."""
+        self.setGeometry(area.adjusted(-HALO, -HALO, HALO, HALO))
+        if self.isHidden():
+            self.show()
+            self.raise_()
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        with Painter(self) as painter:
+            painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+            body, colour = QRectF(self.rect()).adjusted(HALO / 2, HALO / 2, -HALO / 2, -HALO / 2), QColor(applied_theme().accent)
+            for width, alpha in ((HALO, HALO_ALPHA), (STROKE_RING, 255)):
+                colour.setAlpha(alpha)
+                painter.setPen(QPen(colour, width))
+                painter.drawRoundedRect(body, RADIUS_CARD, RADIUS_CARD)
+
+
+class Pointer(QObject):
+    """The ring follows the learner: from another page it leads back, click by click."""
+
+    way_changed = Signal()
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        self._words: Sequence[str] = ()
+        self._home: Link | None = None
+        self.target: Target | None = None
+        self.ring = Ring(context.window)
+        self._timer = QTimer(self, interval=FOLLOW_MS)
+        self._timer.timeout.connect(self.follow)
+        context.closing.connect(self._timer.stop)
+
+    @property
+    def way(self) -> str:
+        """Such as ``Faults ▸ Kill broker 2``; empty while there is no ring."""
+        return "" if self.target is None else " ▸ ".join(filter(None, self.target.way))
+
+    def point_at(self, words: Sequence[str], home: Link | None = None) -> None:
+        """Select what a control acts on, and point at it. Without words the ring goes.
+
+        :param home: the thing of the step's page.
+        """
+        self._words, self._home = words, home
+        if words:
+            self._prepare(*words)
+            self._timer.start()
+        else:
+            self._timer.stop()
+        self.follow()
+
+    def follow(self) -> None:
+        """Put the ring where the next click is due."""
+        before, window = self.way, self._context.window
+        target = self.target = self._find(*self._words) if self._words and not self._context.is_past else None
+        seen = QRect() if target is None else target.widget.visibleRegion().boundingRect() & (target.area or target.widget.rect())
+        if target is None or seen.isEmpty() or target.widget.window() is not window:
+            self.ring.hide()
+        else:
+            self.ring.surround(seen.translated(target.widget.mapTo(window, QPoint())))
+        if target is not None and target.entry is not None and isinstance(menu := QApplication.activePopupWidget(), QMenu):
+            self._ring_entry(menu, target.entry)
+        if self.way != before:
+            self.way_changed.emit()
+
+    def _ring_entry(self, menu: QMenu, entry: QAction) -> None:
+        if entry in menu.actions() and menu.findChild(Ring, options=Qt.FindChildOption.FindDirectChildrenOnly) is None:
+            ring = Ring(menu)
+            ring.surround(menu.actionGeometry(entry).adjusted(2, 2, -2, -2))
+            menu.aboutToHide.connect(ring.deleteLater)
+
+    # --- choosing what the control acts on --------------------------------------------------------
+
+    def _prepare(self, word: str, name: str = "") -> None:
+        context = self._context
+        if word in _OF_NODE and name:
+            self._select_node(node_named(name))
+        elif word in _OF_PROGRAM:
+            select_program(context, name)
+        elif word == "segments" and (button := _visible(context.stage.findChildren(QAbstractButton, "segments"))) is not None:
+            button.setChecked(True)
+        elif word == "setting" and context.stage.tab.key == "settings":
+            cast("_ChoosesSetting", context.stage.tab.content()).choose_setting(name)
+
+    def _select_node(self, node: Link) -> None:
+        """Only where that leaves the page on show: on that of a topic, one of its replicas stands for the node."""
+        context, link = self._context, node
+        if context.stage.current == TOPIC and (topic := context.cluster.topics.get(context.topic)) is not None:
+            held = (one.partition for one in topic.sorted_partitions if node.node_id in one.replica_ids)
+            link = Link.replica(topic.name, next(held, -1), node.node_id)
+        elif context.stage.page.place:
+            return
+        if context.cluster.exists(link):
+            context.selection.select(link)
+            if context.registry["view.inspector"].isChecked():
+                context.registry["view.inspector"].trigger()
+
+    # --- finding the next click ---------------------------------------------------------------------
+
+    def _find(self, word: str, name: str = "") -> Target | None:
+        context, stage = self._context, self._context.stage
+        if word in _OF_NODE and name:
+            node, wanted = context.node, node_named(name)
+            return self._action(_OF_NODE[word]) if node is not None and node.link == wanted else self._row(wanted)
+        if word in _OF_PROGRAM:
+            return self._tab(*TABS["programs"]) or self._program(name) or self._action(_OF_PROGRAM[word])
+        if word in _OF_TOPIC:
+            return self._action(_OF_TOPIC[word]) if stage.current == TOPIC else self._row(self._thing_of(TOPIC))
+        if word in _OTHERS:
+            return self._action(_OTHERS[word]) or self._row(self._home or self._thing_of(GROUP))
+        return self._tab(*TABS[name]) if word == "tab" else self._widget(word, name)
+
+    def _widget(self, word: str, name: str) -> Target | None:
+        context, stage = self._context, self._context.stage
+        if word == "address":
+            return Target(context.top_bar.bootstrap, [])
+        if word in ("field", "setting"):
+            field = stage.tab.built and (stage.tab.built.focusProxy() or _visible(stage.tab.findChildren(QLineEdit)))
+            return None if field is None else Target(field, [name or field.accessibleName()])
+        return self._button(stage.findChildren(QAbstractButton, word))
+
+    def _action(self, name: str) -> Target | None:
+        """Its button, or else the menu that has it."""
+        context, stage = self._context, self._context.stage
+        if (button := self._button(context.window.findChildren(QAbstractButton, name))) is not None:
+            return button
+        action, entry = next(one for one in context.registry if one.id == name), context.registry[name]
+        text, bar = without_mnemonic(entry.text()), cast("MenuBar", context.window.findChild(MenuBar))
+        if (menu := bar.by_title.get(action.bar or action.menu)) is not None:
+            return Target(bar, [menu.title(), text], bar.actionGeometry(menu.menuAction()), entry)
+        if (stage.current if stage.page.kind is LinkKind.PLACE else stage.page.kind) in action.on:
+            return Target(stage.head.more, [stage.head.more.text(), text], entry=entry)
+        return None
+
+    def _button(self, buttons: Iterable[QAbstractButton]) -> Target | None:
+        button = _visible(buttons)
+        return None if button is None else Target(button, [without_mnemonic(button.text())])
+
+    def _program(self, name: str) -> Target | None:
+        selected = cast("Programs", self._context.services["programs"]).selected
+        is_selected = selected is not None and selected.spec.name == name
+        return None if is_selected else Target(self._context.stage.tab, [tr("Select {name} in the table").format(name=name)])
+
+    def _tab(self, page: str, key: str) -> Target | None:
+        """None if the tab is on show."""
+        stage = self._context.stage
+        title = stage.tabs[page][key].title
+        if stage.current != page:
+            return self._row(self._thing_of(page), title)
+        return None if stage.tab.key == key else Target(stage.bar, [title], stage.bar.tabRect(list(stage.tabs[page]).index(key)))
+
+    def _thing_of(self, page: str) -> Link | None:
+        is_home = self._home is not None and self._context.home_of(self._home)[0] == page
+        return self._home if is_home else self._context.stage.pages[page].subject or Link.place(CLIENTS)
+
+    def _row(self, link: Link | None, *further: str) -> Target | None:
+        sidebar = cast("Sidebar", self._context.window.findChild(Sidebar))
+        if not (index := sidebar.model.index_of(link)).isValid():
+            return None
+        area = sidebar.tree.visualRect(index).adjusted(0, 2, -HALO - 2, -2)
+        return Target(sidebar.tree.viewport(), [tr("Sidebar"), index.data(), *further], area)
+
+
+def _visible(widgets: Iterable[Widget]) -> Widget | None:
+    return next((one for one in widgets if one.isVisible()), None)

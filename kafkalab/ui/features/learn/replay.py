@@ -1,0 +1,51 @@
+"""Plays the decisive moment of a step again, slowly, and returns to the present."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from PySide6.QtCore import QObject
+
+from kafkalab.ui.bridge.player import SPEEDS, Player
+
+MARGIN_MS: Final = 300.0
+"""Of the cluster's time, before and after the moment: telemetry arrives a little later than a condition holds."""
+LENGTH_MAX_MS: Final = 12_000.0
+SPEED_MAX: Final = 1 / 2
+
+
+def speed_for(span_ms: float) -> float:
+    """The lowest speed at which a span is over before the learner tires of it."""
+    return min(next((speed for speed in SPEEDS if span_ms / speed <= LENGTH_MAX_MS), SPEED_MAX), SPEED_MAX)
+
+
+class SlowReplay(QObject):
+    """The learner may pause and drag meanwhile. The speed that was chosen before comes back at the end."""
+
+    def __init__(self, player: Player) -> None:
+        super().__init__(player)
+        self._player = player
+        self._until_ms: float | None = None
+        self._speed_before = player.speed
+        player.played.connect(self._follow)
+
+    def play(self, from_ms: float, until_ms: float) -> None:
+        """Begin, or begin again."""
+        player = self._player
+        self.stop()
+        player.show(from_ms - MARGIN_MS)
+        self._speed_before, self._until_ms = player.speed, until_ms + MARGIN_MS
+        player.set_speed(speed_for(until_ms - from_ms + 2 * MARGIN_MS))
+        player.play()
+
+    def stop(self) -> None:
+        """Show the present, also if the learner has rewound the window."""
+        if self._until_ms is not None:
+            self._until_ms = None
+            self._player.set_speed(self._speed_before)
+        self._player.go_live()
+
+    def _follow(self) -> None:
+        player = self._player
+        if self._until_ms is not None and (not player.is_past or (player.is_playing and player.at_ms >= self._until_ms)):
+            self.stop()

@@ -1,0 +1,125 @@
+"""The tabs of the Learn page: lessons as cards."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from itertools import groupby
+from typing import Final
+
+from PySide6.QtCore import QTimer
+from PySide6.QtGui import QShowEvent
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from kafkalab.lessons.catalogue import PARTS, LessonEntry
+from kafkalab.lessons.errors import LessonError
+from kafkalab.ui.bridge.course import Course
+from kafkalab.ui.language import tr, tr_message, trn
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import FOLDER, LESSONS, MYSTERIES, lessons_of
+from kafkalab.ui.theme.plain_text import caption
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import LinkLabel, label
+from kafkalab.ui.widgets.boxes import STRETCH, Part, hbox, scroll_area, vbox
+from kafkalab.ui.widgets.tiles import Tile, TileSections
+
+TOUR: Final = "help.tour"
+
+
+def facts_of(course: Course, entry: LessonEntry) -> str:
+    """``Lesson 10 · 4 minutes``."""
+    name = (tr("Mystery {number}") if entry.is_mystery else tr("Lesson {number}")).format(number=course.number_of(entry))
+    return f"{name} · {trn('{n} minute', '{n} minutes', entry.minutes)}"
+
+
+class Shelf(QWidget):
+    """The course, the mysteries, or a teacher's folder. It reads progress and folder each time that it is shown."""
+
+    def __init__(self, context: WindowContext, key: str) -> None:
+        super().__init__()
+        self._context = context
+        self._course = lessons_of(context)
+        self._key = key
+        self._shown: object = None
+        self.tiles: dict[str, Tile] = {}
+        self._scroll = scroll_area(QWidget())
+        vbox(self._scroll, on=self, margins=0)
+        # Not at once: the button that has caused the change may be among those that are replaced.
+        self._course.changed.connect(lambda: QTimer.singleShot(0, self, self._fill))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._course.reload()
+        self._course.start_likely.emit()
+        self._fill()
+
+    def show_card(self, entry: LessonEntry) -> None:
+        """Mark the card of a lesson, and scroll to it."""
+        for key, tile in self.tiles.items():
+            tile.setCheckable(key == entry.key)
+            tile.setChecked(key == entry.key)
+        QTimer.singleShot(0, self, lambda: self._scroll.ensureWidgetVisible(self.tiles[entry.key]))
+
+    def _fill(self) -> None:
+        course, is_folder = self._course, self._key == FOLDER
+        entries = course.of_folder if is_folder else [one for one in course.own if one.is_mystery == (self._key == MYSTERIES)]
+        problems = {one.key: _problem_of(one) for one in entries} if is_folder and self.isVisible() else {}
+        state = entries, problems, [course.is_done(one) for one in entries], is_folder and course.folder
+        if state == self._shown or not self.isVisible():
+            return
+        self._shown, self.tiles = state, {one.key: self._tile(one, problems.get(one.key, "")) for one in entries}
+        parts = groupby(entries, lambda one: tr_message(PARTS[one.part]) if self._key == LESSONS else "")
+        sections = [(title, [self.tiles[one.key] for one in part]) for title, part in parts]
+        self._scroll.setWidget(TileSections(sections, *(self._folder_head() if is_folder else self._head(entries))))
+
+    def _tile(self, entry: LessonEntry, problem: str) -> Tile:
+        course = self._course
+        if problem:
+            tile = Tile(entry.title or entry.path.name, f"✕ {problem}", tr("Correct the file, then click here."), tone="error")
+        else:
+            is_done = course.is_done(entry)
+            tile = Tile(entry.title, entry.intro, facts_of(course, entry) + (f" · {tr('done')}" if is_done else ""), "✓" * is_done)
+        tile.clicked.connect(course.reload if problem else partial(self._start, entry))
+        return tile
+
+    def _start(self, entry: LessonEntry, *_: object) -> None:
+        self._course.start_asked.emit(entry)
+
+    def _head(self, entries: Sequence[LessonEntry]) -> list[Part]:
+        if self._key == MYSTERIES:
+            text = tr("A cluster has a hidden fault, and its users complain. Find the cause with the window, and mend it.")
+        else:
+            text = tr("Each lesson starts a small cluster of its own. Yours keeps running, with its programs.")
+        row = hbox((label(text, "muted", wrap=True), 1), spacing=8)
+        if self._key != MYSTERIES and TOUR in self._context.registry:
+            row.addWidget(ActionButton(self._context.registry[TOUR]))
+        if (due := next((one for one in entries if not self._course.is_done(one)), None)) is not None:
+            button = QPushButton(caption(tr("Start “{title}”").format(title=due.title)))
+            button.setProperty("role", "primary")
+            button.clicked.connect(partial(self._start, due))
+            row.addWidget(button)
+        return [row]
+
+    def _folder_head(self) -> list[Part]:
+        course, how = self._course, LinkLabel(tr("How to write a lesson"))
+        how.clicked.connect(lambda: self._context.show_help("writing-lessons.md"))
+        buttons = hbox(ActionButton(self._context.registry["learn.folder"]), spacing=8)
+        if course.folder is None:
+            text = tr("A lesson is a Markdown file, from which no code runs. Open a folder with those of your teacher, or your own.")
+        else:
+            text = str(course.folder) if course.of_folder else tr("No lesson was found in {folder}.").format(folder=course.folder)
+            for title, run in ((tr("Read again"), course.reload), (tr("Close the folder"), partial(course.choose_folder, None))):
+                buttons.addWidget(button := QPushButton(title))
+                button.clicked.connect(lambda _=False, run=run: run())
+        sentence = label(text, "muted", wrap=True)
+        sentence.setMinimumWidth(1)
+        return [hbox(buttons, STRETCH, how), sentence]
+
+
+def _problem_of(entry: LessonEntry) -> str:
+    """Why a file is refused, with its line; empty if it is not."""
+    try:
+        entry.read()
+    except LessonError as error:
+        return f"{error.path.name}:{error.line}: {tr_message(error.reason)}" if error.line else tr_message(error.reason)
+    return ""

@@ -1,0 +1,94 @@
+"""Opens the page that a step of a lesson names."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Final, cast
+
+from kafkalab.ui.bridge.programs import Programs
+from kafkalab.ui.model.client_entries import client_entries
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.log_focus import show_log
+from kafkalab.ui.shell.requests_focus import REQUESTS, show_requests
+from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, NODE, TOPIC, TOPICS
+
+ALL_PARTITIONS: Final = -1
+TABS: Final[Mapping[str, tuple[str, str]]] = {
+    "map": (CLUSTER, "main"),
+    "failover": (CLUSTER, "failover"),
+    "quorum": (CLUSTER, "metadata"),
+    "metadata-log": (CLUSTER, "metadata_log"),
+    "cluster-settings": (CLUSTER, "settings"),
+    "node": (NODE, "details"),
+    "topics": (TOPICS, "all"),
+    "log": (TOPIC, "partitions"),
+    "records": (TOPIC, "records"),
+    "replicas": (TOPIC, "replicas"),
+    "topic-settings": (TOPIC, "settings"),
+    "topic-ledger": (TOPIC, "ledger"),
+    "clients": (CLIENTS, "all"),
+    "groups": (CLIENTS, "groups"),
+    "transactions": (CLIENTS, "transactions"),
+    "programs": (CLIENTS, "programs"),
+    "errors": (CLIENTS, "errors"),
+    "connections": (CLIENTS, "connections"),
+    "client": (CLIENT, "summary"),
+    "client-requests": (CLIENT, "requests"),
+    "client-connections": (CLIENT, "connections"),
+    "client-errors": (CLIENT, "errors"),
+    "position": (GROUP, "offsets"),
+    "members": (GROUP, "members"),
+    "rebalances": (GROUP, "rebalances"),
+    "group-ledger": (GROUP, "ledger"),
+    "requests": (REQUESTS, "all"),
+    "rules": ("Rules", "all"),
+    "held": ("Held", "all"),
+    "findings": ("Findings", "all"),
+}
+"""The page and tab for each word of :data:`kafkalab.lessons.sights.PAGES`."""
+
+
+def node_named(word: str) -> Link:
+    """A run fills in ``none`` for a node that it does not know; there is no node with the id that stands for it."""
+    return Link.node(int(word) if word.isdecimal() else -1)
+
+
+def subject_of(words: Sequence[str]) -> Link | None:
+    """The topic, group or node whose page the words name."""
+    links: dict[str, Callable[[str], Link]] = {TOPIC: Link.topic, GROUP: Link.group, NODE: node_named}
+    link_to = links.get(TABS[words[0]][0]) if words else None
+    return None if link_to is None else link_to(words[1])
+
+
+def select_program(context: WindowContext, name: str) -> bool:
+    """Select one of the window's own programs. False if none has the name."""
+    programs = cast("Programs", context.services["programs"])
+    if (program := programs.named(name)) is not None:
+        programs.selected = program
+        programs.changed.emit()
+        context.registry.refresh()
+    return program is not None
+
+
+def show_sight(context: WindowContext, words: Sequence[str]) -> bool:
+    """Switch to a page. While its thing does not exist, nothing changes and the result is False."""
+    (page, tab), (word, *arguments), subject = TABS[words[0]], words, subject_of(words)
+    if subject is not None and not context.cluster.exists(subject):
+        return False
+    if page == CLIENT:
+        if all(key.client_id != arguments[0] for key in client_entries(context.cluster)):
+            return False
+        context.stage.choose_tab(page, tab)
+        cast("Callable[[str], None]", context.services["clients.show_program"])(arguments[0])
+    elif word == "requests":
+        show_requests(context, " ".join(arguments))
+    elif word == "log" and arguments[1:]:
+        show_log(context, arguments[0], int(arguments[1]) if arguments[1].isdecimal() else ALL_PARTITIONS)
+    elif (link := subject or context.stage.pages[page].subject) is not None:
+        context.stage.choose_tab(page, tab)
+        context.show_link(link)
+    context.show_page(page, tab)
+    if word == "programs" and arguments:
+        select_program(context, arguments[0])
+    return True

@@ -1,0 +1,170 @@
+"""Plays lessons in the real window by *Do it for me*, and saves a picture of each step.
+
+    python -m tests.support.window.lesson_pictures NAME_OR_FILE... --out FOLDER [--language ko] [--dark] [--size 1366x768]
+
+Without a display it runs on Qt's offscreen platform. It prints how long each lesson took from the click to its first step.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from PySide6.QtCore import QSettings
+from PySide6.QtGui import QCursor
+from PySide6.QtWidgets import QAbstractButton, QApplication
+
+from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.lessons.catalogue import LessonEntry, find_lesson
+from kafkalab.lessons.view import LessonView, Phase
+from kafkalab.ui.language import current_language
+from kafkalab.ui.shell.lessons_focus import LEARN, lessons_of
+from tests.support.window.clicks import click
+from tests.support.window.whole_program import Condition, Steps, User, use_program
+
+if TYPE_CHECKING:
+    from kafkalab.app.lesson_window import LessonWindow
+
+SMALL_CLUSTER: Final = ClusterOptions(brokers=1, controllers=1, combined=True, port=0)
+SETTLE_S: Final = 1.2
+"""A page asks the cluster, and its texts follow the model."""
+
+Look = Callable[[str], Steps]
+
+
+def prepare_home(home: Path, **preferences: object) -> None:
+    """The settings of a user whose own cluster has no sample traffic."""
+    settings = QSettings(str(home / "window.ini"), QSettings.Format.IniFormat)
+    for key, value in {"traffic": False, **preferences}.items():
+        settings.setValue(key, value)
+    settings.sync()
+
+
+class Learner:
+    """Uses the panel of the lesson that is open, with the mouse."""
+
+    def __init__(self, user: User) -> None:
+        self._user = user
+
+    @property
+    def lesson(self) -> LessonWindow:
+        opened = self._user.session.lessons.current
+        assert opened is not None, f"no lesson is open; the banner says {self._user.banner!r}"
+        return opened
+
+    @property
+    def view(self) -> LessonView:
+        view = self.lesson.guide.view
+        assert view is not None and view.phase is not Phase.BROKEN, view and view.problem
+        return view
+
+    def start(self, entry: LessonEntry) -> Steps:
+        """Start a lesson, and wait for its first step."""
+        lessons = self._user.session.lessons
+        before = lessons.current
+        home = (before or self._user.session).window
+        lessons_of(home.context).start_asked.emit(entry)
+        yield lambda: lessons.current is not before or home.stage.banner.is_error
+        assert lessons.current is not before, home.stage.banner.text()
+        yield self.is_due
+
+    def is_due(self) -> bool:
+        """Whether the lesson waits for the learner or the cluster."""
+        view = self.view
+        return view.phase is not Phase.PREPARING and not view.is_busy and not (view.phase is Phase.WORKING and view.step.is_done)
+
+    def press(self, action: str) -> None:
+        """Click the panel's button of ``lesson.ACTION``."""
+        buttons = self.lesson.guide.panel.findChildren(QAbstractButton, f"lesson.{action}")
+        click(next((one for one in buttons if one.isVisible()), None))
+
+    def press_and_wait(self, action: str) -> Steps:
+        """Also wait until the run has dealt with it."""
+        before = self.view
+        self.press(action)
+        yield lambda: self.view is not before and self.is_due()
+
+    def choose(self, number: int) -> None:
+        """Pick an answer."""
+        card = self.lesson.guide.panel.card
+        assert card is not None
+        click(card.choices.button(number))
+
+    def play(self, look: Look) -> Steps:
+        """Go through all steps. ``look`` gets a name for each state that is worth a picture."""
+        while not all(step.is_done for step in self.view.steps):
+            yield from self._play_step(look, self.view.index)
+
+    def _play_step(self, look: Look, index: int) -> Steps:
+        def is_open() -> bool:
+            return self.view.index == index and not self.view.step.is_done
+
+        name = f"{index + 1}-{self.view.step.id}"
+        yield from look(name)
+        if is_open() and self.view.phase is Phase.ASKING:
+            self.choose(0)
+            yield from self.press_and_wait("next")
+        if is_open() and self.view.step.can_do and not (self.view.step.question and self.view.step.button):
+            yield from self.press_and_wait("do")
+        if is_open() and (self.view.step.can_test or self.view.step.can_go_on):
+            yield from self.press_and_wait("next")
+        yield lambda: not is_open() and self.is_due()
+        is_last = all(step.is_done for step in self.view.steps)
+        if self.view.index == index:
+            yield from look(f"{name}-done")
+            if not is_last:
+                yield from self.press_and_wait("next")
+
+
+def _after(seconds: float) -> Condition:
+    end = time.monotonic() + seconds
+    return lambda: time.monotonic() > end
+
+
+def _script(arguments: argparse.Namespace, user: User) -> Steps:
+    learner, home = Learner(user), user.session.window
+
+    def look(prefix: str, name: str) -> Steps:
+        yield _after(SETTLE_S)
+        learner.lesson.window.grab().save(str(arguments.out / f"{prefix}-{name}.png"))
+
+    # Under the pointer a page would show its diagnosis at its foot.
+    QCursor.setPos(0, 0)
+    home.resize(*map(int, arguments.size.split("x")))
+    home.context.show_page(LEARN)
+    yield user.sees("Default")
+    yield _after(SETTLE_S)
+    home.grab().save(str(arguments.out / "learn.png"))
+    for name in arguments.names:
+        entry, began = find_lesson(name, current_language()), time.monotonic()
+        yield from learner.start(entry)
+        sys.stderr.write(f"{entry.id}: first step after {time.monotonic() - began:.2f} s\n")
+        yield from learner.play(partial(look, entry.id))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--out", type=Path, required=True)
+    parser.add_argument("--language", default="en")
+    parser.add_argument("--dark", action="store_true")
+    parser.add_argument("--size", default="1440x900")
+    arguments = parser.parse_args()
+    arguments.out.mkdir(parents=True, exist_ok=True)
+    if "DISPLAY" not in os.environ:
+        os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+    _app = QApplication([])
+    with tempfile.TemporaryDirectory() as home:
+        prepare_home(Path(home), language=arguments.language, theme="dark" if arguments.dark else "light")
+        use_program(SMALL_CLUSTER, Path(home), partial(_script, arguments))
+
+
+if __name__ == "__main__":
+    main()

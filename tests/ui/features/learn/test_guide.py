@@ -1,0 +1,216 @@
+"""The lesson's panel, its pages and its ring, in a window over the sample cluster. The views are made up; no lesson runs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
+
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.lessons.sights import CONTROLS, PAGES
+from kafkalab.lessons.text import Paragraph, Text, TextSpan
+from kafkalab.lessons.view import LessonView, Phase, StepView
+from kafkalab.ui.bridge.event_pump import wall_ms
+from kafkalab.ui.bridge.player import SPEEDS
+from kafkalab.ui.bridge.programs import ProgramSpec
+from kafkalab.ui.features.learn.guide import Guide
+from kafkalab.ui.features.learn.prose import Prose
+from kafkalab.ui.features.learn.replay import speed_for
+from kafkalab.ui.features.learn.sights import TABS, show_sight
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.client_entries import client_entries
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.stage import CLIENTS, CLUSTER, TOPIC, TOPICS
+from kafkalab.ui.theme.tokens import LIGHT
+from tests.support.window.accessibility import obstacles
+from tests.support.window.clicks import click, click_in_sidebar, click_tab
+from tests.support.window.pictures import map_of
+from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+class NotingRun:
+    def __init__(self) -> None:
+        self.calls: list[object] = []
+
+    def answer(self, index: int) -> None:
+        self.calls.append(index)
+
+    def do_it(self) -> None:
+        self.calls.append("do")
+
+    def test(self) -> None:
+        self.calls.append("test")
+
+    def next(self) -> None:
+        self.calls.append("next")
+
+
+def text(words: str) -> Text:
+    return (Paragraph((TextSpan(words),)),)
+
+
+def view_of(phase: Phase = Phase.WORKING, *, index: int = 1, surprise: Text = (), **step: object) -> LessonView:
+    """The second of three steps, unless told otherwise."""
+    steps = [StepView(id=f"s{number}", title=f"Step {number}", is_done=number < index, text=text(f"Text {number}")) for number in range(3)]
+    steps[index] = replace(steps[index], **step)
+    return LessonView(title="Lose a record", phase=phase, index=index, steps=tuple(steps), surprise=surprise)
+
+
+def guide_in(window: MainWindow, folder: Path, *, is_mystery: bool = False) -> tuple[Guide, NotingRun]:
+    entry = LessonEntry(path=folder / "loss.md", language="en", title="Lose a record", is_mystery=is_mystery)
+    guide, run = Guide(window.context, entry, is_mystery=is_mystery), NotingRun()
+    guide.run = run
+    window.docks.add_guide(guide.panel)
+    return guide, run
+
+
+def shown(guide: Guide) -> str:
+    QApplication.processEvents()
+    texts = [one.toPlainText() for one in guide.panel.findChildren(Prose) if one.isVisible()]
+    return "\n".join([*texts, *(one.text() for one in guide.panel.findChildren(QLabel) if one.isVisible())])
+
+
+def button(guide: Guide, name: str) -> QAbstractButton | None:
+    QApplication.processEvents()
+    return next((one for one in guide.panel.findChildren(QAbstractButton, name) if one.isVisible()), None)
+
+
+def is_ringed(guide: Guide, widget: QWidget | None) -> bool:
+    QApplication.processEvents()
+    guide.pointer.follow()
+    assert widget is not None
+    return guide.pointer.ring.isVisible() and guide.pointer.ring.geometry().contains(
+        QRect(widget.mapTo(widget.window(), QPoint()), widget.size())
+    )
+
+
+def test_a_lesson_from_step_to_step(window: MainWindow, tmp_path: Path) -> None:
+    guide, run = guide_in(window, tmp_path)
+    hints = (text("Look left."), text("Look right."))
+    step = {"page": ("log", "orders"), "point": "write", "hints": hints, "can_do": True, "tools": "kafka-topics.sh --list\x1b"}
+    guide.show_view(view_of(**step))
+    assert (window.stage.current, window.stage.tab.key) == (TOPIC, "partitions")
+    assert is_ringed(guide, window.stage.head.button_of("records.write")) and "◎ Write record…" in shown(guide)
+    assert "Text 1" in shown(guide) and not {"Text 0", "Text 2", "Look left."} & set(shown(guide).split("\n"))
+    for name in ("lesson.hint", "lesson.hint", "step.s0", "lesson.do", "lesson.tools"):
+        click(button(guide, name))
+    assert {"Look left.", "Look right.", "Text 0"} <= set(shown(guide).split("\n")) and button(guide, "lesson.hint") is None
+    click(guide.panel.equivalents.copy)
+    assert QGuiApplication.clipboard().text() == r"kafka-topics.sh --list\x1b"
+    assert not obstacles(guide.panel)
+
+    guide.show_view(view_of(surprise=text("A broker is down."), wait="for a leader", wait_ends_ms=wall_ms() - 1, **step))
+    assert "A broker is down." in shown(guide) and "Waiting for a leader · any moment now" in shown(guide)
+    click(button(guide, "lesson.go_on"))
+    assert "A broker is down." not in shown(guide)
+
+    question = {"index": 2, "question": text("What happens?"), "choices": (text("Nothing"), text("A loss")), "button": "Heal and see"}
+    guide.show_view(view_of(Phase.ASKING, **question))
+    assert not guide.pointer.ring.isVisible() and not button(guide, "lesson.next").isEnabled()
+    QTest.keyClick(guide.panel.card.choices.button(0), Qt.Key.Key_Space)
+    assert button(guide, "lesson.next").text() == "Heal and see"
+    QTest.keyClick(button(guide, "lesson.next"), Qt.Key.Key_Return)
+    assert run.calls == ["do", 0]
+    guide.show_view(view_of(Phase.EXPLAINING, is_done=True, chosen=0, right=1, explanation=text("5 are lost."), **question))
+    assert {"The right answer is another one.", "5 are lost.", "You have finished."} <= set(shown(guide).split("\n"))
+    assert LessonProgress(tmp_path / FILE_NAME).done == {str((tmp_path / "loss.md").resolve())}
+
+
+def test_the_ring_leads_back_from_wherever_the_learner_goes(window: MainWindow, tmp_path: Path) -> None:
+    guide, _ = guide_in(window, tmp_path)
+    pointer = guide.pointer
+    guide.show_view(view_of(page=("log", "orders"), point="kill 1"))
+    assert window.stage.current == TOPIC and pointer.way == "Faults ▸ Kill broker 1"
+    assert not window.registry["view.inspector"].isChecked()
+    click_in_sidebar(window, Link.place(TOPICS))
+    pointer.follow()
+    assert pointer.way == "Sidebar ▸ broker 1"
+    click_in_sidebar(window, Link.node(1))
+    assert is_ringed(guide, window.stage.head.button_of("node.kill"))
+    pointer.point_at(["crash-program", "shop"])
+    assert pointer.way == "Sidebar ▸ Clients ▸ Own programs"
+    click_in_sidebar(window, Link.place(CLIENTS))
+    pointer.follow()
+    assert pointer.way == "Own programs"
+    click_tab(window, "programs")
+    pointer.follow()
+    assert pointer.way == "Select shop in the table"
+
+
+def test_a_mystery_names_no_cause_until_asked(window: MainWindow, tmp_path: Path) -> None:
+    guide, _ = guide_in(window, tmp_path, is_mystery=True)
+    context, down = window.context, next(node.link for node in window.cluster.brokers if node.is_down)
+    guide.show_view(view_of(page=("node", str(down.node_id))))
+
+    def causes() -> list[object]:
+        told = (context.diagnose(down), window.stage.diagnosis.shown, not window.stage.tabs["Findings"]["all"].why_not())
+        return [*told, window.top_bar.pill.text() == window.cluster.health.text, not map_of(window).hides_notice]
+
+    assert not any(causes())
+    context.ask_why(Link.quorum())
+    assert "hidden" in window.stage.banner.text() and not context.inspector.has_detail
+    click(button(guide, "lesson.reveal"))
+    assert all(causes()) and button(guide, "lesson.reveal") is None
+
+
+@pytest.mark.thorough
+def test_every_word_for_a_page_or_control_leads_somewhere(window: MainWindow, tmp_path: Path) -> None:
+    guide, _ = guide_in(window, tmp_path)
+    context = window.context
+    context.services["programs"].add([ProgramSpec("shop", "producer", "orders")], start=False)
+    names = {
+        "ID": "1",
+        "TOPIC": "orders",
+        "NAME": "shop",
+        "GROUP": next(iter(window.cluster.groups)),
+        "CLIENT_ID": next(iter(client_entries(window.cluster))).client_id,
+        "PAGE": "replicas",
+        "[PARTITION]": "all",
+    }
+
+    def words(word: str, usage: str) -> list[str]:
+        return [word, *(names[one] for one in usage.split() if one in names)]
+
+    for word, usage in PAGES.items():
+        assert show_sight(context, words(word, usage)) and (window.stage.current, window.stage.tab.key) == TABS[word]
+    assert not show_sight(context, ["log", "absent"]) and not show_sight(context, ["node", "none"])
+    pages = {"setting": "topic-settings", "field": "topics", "reset-offsets": "position", "break": "position"}
+    for word, usage in CONTROLS.items():
+        page = "programs" if "program" in word else pages.get(word, "log")
+        show_sight(context, words(page, PAGES[page].replace("[PARTITION]", "")))
+        QApplication.processEvents()
+        guide.pointer.point_at(words(word, usage))
+        QApplication.processEvents()
+        guide.pointer.follow()
+        assert guide.pointer.ring.isVisible() and not guide.pointer.way.startswith("Sidebar"), word
+
+
+def test_a_step_waits_for_its_topic(window: MainWindow, tmp_path: Path) -> None:
+    guide, _ = guide_in(window, tmp_path)
+    orders = window.cluster.topics.pop("orders")
+    guide.show_view(view_of(page=("replicas", "orders")))
+    assert window.stage.current == CLUSTER
+    window.cluster.topics["orders"] = orders
+    window.apply(window.cluster.jump())
+    assert (window.stage.current, window.stage.tab.key) == (TOPIC, "replicas")
+
+
+def test_markup_in_a_text_stays_text(qtbot: object) -> None:
+    words = '<img src="file:///etc/hosts"><b>bold</b> &amp;'
+    prose = Prose((Paragraph((TextSpan(words), TextSpan("\u202e", "code"))),), LIGHT)
+    assert prose.toPlainText() == words + r"\u202e"
+    assert prose.heightForWidth(100) > prose.heightForWidth(1_000)
+
+
+@pytest.mark.parametrize(("span_ms", "speed"), [(100, SPEEDS[0]), (2_000, 1 / 4), (60_000, 1 / 2)])
+def test_a_short_moment_is_replayed_more_slowly(span_ms: float, speed: float) -> None:
+    assert speed_for(span_ms) == speed

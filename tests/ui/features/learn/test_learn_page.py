@@ -1,0 +1,100 @@
+"""The Learn page, a teacher's folder, and what a lesson's window stores."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QSettings
+from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
+
+from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.ui.bridge.guest_settings import GuestSettings
+from kafkalab.ui.bridge.settings import WindowSettings
+from kafkalab.ui.itemmodels.roles import GlyphRole, LinkRole, RemarkRole
+from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.lessons_focus import LEARN, lessons_of
+from kafkalab.ui.shell.palette_entries import palette_entries
+from tests.support.window.accessibility import obstacles
+from tests.support.window.clicks import click, click_in_sidebar, click_tab
+from tests.ui.window.test_main_window import cluster, gateway, host, make_window, model, window
+
+__all__ = ["cluster", "gateway", "host", "make_window", "model", "window"]
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+LESSON = """# Two topics
+
+Make one.
+
+## Create it {#create}
+
+Now.
+
+```lesson
+page: topics
+do: create-topic a
+until: partitions a > 0
+```
+"""
+
+
+def test_cards_sidebar_and_palette_offer_the_course(window: MainWindow) -> None:
+    course, sidebar, started = lessons_of(window.context), window.sidebar.model, []
+    course.start_asked.connect(started.append)
+    lessons = [one for one in course.own if not one.is_mystery]
+    first, last = lessons[0], lessons[-1]
+    course.mark_done(first)
+    course.current = last
+    window.refresh()
+    learn = sidebar.index_of(Link.place(LEARN))
+    assert learn.data(RemarkRole) == f"1 of {len(lessons)}"
+    row = sidebar.index(sidebar.rowCount(learn) - 1, 0, learn)
+    assert (row.data(), row.data(GlyphRole)) == (last.title, "●")
+    click_in_sidebar(window, row.data(LinkRole))
+    tiles = window.context.content(LEARN).tiles
+    assert list(tiles) == [one.key for one in lessons] and tiles[last.key].isChecked() and not started
+    assert "done" in tiles[first.key].accessibleDescription() and not obstacles(window.stage)
+    click(tiles[last.key])
+    next(one for one in palette_entries(window.context) if one.title == f"Lesson: {first.title}").run()
+    course.open("no-such-lesson")
+    course.open(last.id)
+    assert started == [last, first, last] and course.title_of("no-such-lesson") == ""
+
+
+def test_a_folder_shows_the_line_of_a_mistake_until_it_is_corrected(qtbot: QtBot, window: MainWindow, tmp_path: Path) -> None:
+    (folder := tmp_path / "class").mkdir()
+    (path := folder / "topics.md").write_text(LESSON.replace("page: topics", "page: topicks"), "utf-8")
+    course, key = lessons_of(window.context), str(path.resolve())
+    started: list[LessonEntry] = []
+    course.start_asked.connect(started.append)
+    course.choose_folder(folder)
+    click_in_sidebar(window, Link.place(LEARN))
+    click_tab(window, "folder")
+    shelf = window.context.content(LEARN)
+    assert "topics.md:10: There is no page 'topicks'. The nearest is topics." in shelf.tiles[key].accessibleDescription()
+    QApplication.processEvents()
+    path.write_text(LESSON, "utf-8")
+    click(refused := shelf.tiles[key])
+    qtbot.waitUntil(lambda: shelf.tiles[key] is not refused)
+    assert not started
+    click(shelf.tiles[key])
+    assert [one.title for one in started] == ["Two topics"]
+
+
+def test_a_lessons_window_shares_only_preferences(qtbot: QtBot, tmp_path: Path) -> None:
+    store = QSettings(str(tmp_path / "window.ini"), QSettings.Format.IniFormat)
+    user = WindowSettings(store)
+    user.put("layout/view", "Topics")
+    user.open_saved_items().change({"formats/own/orders": "avro", "shortcuts/node.kill": "F2"})
+    guest = GuestSettings(user, {"offers": False})
+    items = guest.open_saved_items()
+    assert (guest.text("layout/view", ""), items.text("formats/own/orders", ""), items.text("shortcuts/node.kill", "")) == ("", "", "F2")
+    guest.put("layout/view", "Clients")
+    guest.put("theme", "dark")
+    guest.save()
+    items.change({"templates/orders/key": "a", "shortcuts/node.kill": "F3"})
+    assert (guest.text("layout/view", ""), items.text("templates/orders/key", "")) == ("Clients", "a")
+    assert {key: store.value(key) for key in store.allKeys()} == {"layout/view": "Topics", "theme": "dark"}
+    assert user.open_saved_items().under("") == {"formats/own/orders": "avro", "shortcuts/node.kill": "F3"}

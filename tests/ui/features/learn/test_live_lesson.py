@@ -1,0 +1,189 @@
+"""Lessons in the whole program, on real clusters."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import psutil
+import pytest
+
+from kafkalab.lessons.catalogue import entry_of
+from kafkalab.lessons.progress import FILE_NAME, LessonProgress
+from kafkalab.lessons.view import Phase
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.programs import ProgramSpec
+from kafkalab.ui.shell.stage import CLUSTER
+from tests.support.processes import has_ended
+from tests.support.waiting import wait_for
+from tests.support.window.lesson_pictures import SMALL_CLUSTER, Learner, prepare_home
+from tests.support.window.whole_program import WAIT_S, Steps, User, use_program
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.thorough]
+
+LESSON = """# A topic
+
+```lesson
+prepare: create-topic orders 1 1
+prepare: start-producer shop orders rate=5
+```
+
+## Create it {#create}
+
+Create `notes`.
+
+```lesson
+page: topics
+point: create-topic
+do: create-topic notes 1 1
+until: partitions notes > 0
+```
+
+## Write {#write}
+
+```lesson
+page: log notes
+do: write notes hello count=3
+until: log-end notes >= 3
+expect: log-end notes = 3
+replay: yes
+```
+
+Question: Where does the log end?
+
+- [x] At 3
+- [ ] At 2
+
+Button: Write and see
+
+Then: It ends at {log-end notes}.
+"""
+MYSTERY = """# Nothing arrives
+
+```lesson
+kind: mystery
+prepare: create-topic orders 1 1
+prepare: isolate 1 clients
+```
+
+## Mend it {#mend}
+
+Clients cannot connect.
+
+```lesson
+page: map
+do: heal
+until: cut-links = 0
+```
+
+Then: The link was cut.
+"""
+
+
+@pytest.fixture
+def home(tmp_path: Path) -> Path:
+    prepare_home(tmp_path)
+    for name, text in (("topic.md", LESSON), ("mystery.md", MYSTERY)):
+        (tmp_path / name).write_text(text, "utf-8")
+    return tmp_path
+
+
+def children() -> set[int]:
+    return {one.pid for one in psutil.Process().children(recursive=True) if not has_ended(one.pid)}
+
+
+def no_look(_name: str) -> Iterator[object]:
+    return iter(())
+
+
+def test_a_lesson_runs_beside_the_users_cluster_and_leaves_nothing(qtbot: object, home: Path) -> None:
+    before, folders = children(), []
+
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        learner, own = Learner(user), user.session.window
+        programs = own.context.services["programs"]
+        programs.add([ProgramSpec("mine", "producer", "own-topic")])
+        yield lambda: programs.statuses()["mine"].report.done
+        yield from learner.start(entry_of(home / "topic.md"))
+        lesson = learner.lesson
+        folders.append(lesson.host.data_dir)
+        assert own.isHidden() and lesson.window.isVisible() and lesson.window.size() == own.size()
+
+        # Not through the panel: the cluster's state ends the step.
+        lesson.gateway.do(call("create_topic", "notes", 1, 1))
+        yield lambda: learner.view.phase is Phase.ASKING
+        yield from learner.play(no_look)
+        assert learner.view.step.right == 0 and LessonProgress(home / FILE_NAME).done
+        player = lesson.window.context.player
+        learner.press("replay")
+        assert player.is_playing and player.speed < 1
+        player.advance(learner.view.step.replay[1] - player.at_ms + 1_000)
+        assert not player.is_past and player.speed == 1
+
+        learner.press("restart")
+        yield lambda: learner.lesson is not lesson and learner.is_due()
+        folders.append(learner.lesson.host.data_dir)
+        assert learner.view.index == 0 and "notes" not in learner.lesson.cluster.topics
+        written = programs.statuses()["mine"].report.done
+        yield lambda: programs.statuses()["mine"].report.done > written
+        learner.press("leave")
+        yield own.isVisible
+        assert own.stage.current == CLUSTER and not {"orders", "notes"} & set(own.cluster.topics)
+        assert [one.spec.name for one in programs.all] == ["mine"]
+        yield lambda: not any(folder.exists() for folder in folders)
+
+    use_program(SMALL_CLUSTER, home, script)
+    assert "shop" not in (home / "saved-items.json").read_text("utf-8") and "guide" not in (home / "window.ini").read_text("utf-8")
+    assert children() <= before
+
+
+def test_a_mystery_does_not_tell_its_set_up_and_survives_its_cluster(qtbot: object, home: Path, caplog: pytest.LogCaptureFixture) -> None:
+    before, folders = children(), []
+
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        learner = Learner(user)
+        yield from learner.start(entry_of(home / "mystery.md"))
+        window, guide = learner.lesson.window, learner.lesson.guide
+        assert window.cluster.faults and not any("Link" in row.kind for row in window.cluster.timeline)
+        window.context.player.show(0)
+        assert window.cluster.faults and not any("Link" in row.kind for row in window.cluster.timeline)
+        yield from learner.play(no_look)
+        assert not window.context.is_past and not window.context.hides_diagnoses
+
+        yield from learner.start(entry_of(home / "topic.md"))
+        guide = learner.lesson.guide
+        folders.append(learner.lesson.host.data_dir)
+        psutil.Process(learner.lesson.host.running().pid).kill()
+        yield lambda: guide.view.phase is Phase.BROKEN
+        assert "process of the cluster ended" in guide.view.problem
+        learner.press("restart")
+        yield lambda: learner.lesson.guide is not guide and learner.is_due()
+        # The program ends in the middle of this lesson.
+        folders.append(learner.lesson.host.data_dir)
+
+    use_program(SMALL_CLUSTER, home, script)
+    assert not any(folder.exists() for folder in folders) and children() <= before
+    assert [one.message for one in caplog.records if "process of the cluster ended" not in one.message] == []
+    caplog.clear()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only there does a variable move the window's settings")
+def test_a_window_that_is_killed_in_a_lesson_leaves_no_process_and_no_folder(home: Path) -> None:
+    (temporary := home / "tmp").mkdir()
+    moved = {"TMPDIR": str(temporary), "XDG_CONFIG_HOME": str(home), "XDG_DATA_HOME": str(home), "QT_QPA_PLATFORM": "offscreen"}
+    command = [sys.executable, "-m", "kafkalab", "app", "--port", "0", "--combined", "--brokers", "1", "--controllers", "1"]
+    with subprocess.Popen([*command, "--lesson", str(home / "topic.md")], env=os.environ | moved, stderr=subprocess.DEVNULL) as program:
+        try:
+            wait_for(
+                lambda: any(one.stat().st_size for one in temporary.glob("kafkalab-*/**/orders-0/*.log")), "records of the lesson", WAIT_S
+            )
+            started = psutil.Process(program.pid).children(recursive=True)
+        finally:
+            program.kill()
+    wait_for(lambda: all(has_ended(one.pid) for one in started), "the end", WAIT_S)
+    assert not list(temporary.glob("kafkalab-*/**/*.log"))
