@@ -26,7 +26,7 @@ from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
 from kafkalab.ui.model.feed import LevelsByKind, by_kind, merge
 from kafkalab.ui.model.groups import Groups
-from kafkalab.ui.model.health import Health, blame_machine, judge
+from kafkalab.ui.model.health import Health, blame_machine, judge, voters_of
 from kafkalab.ui.model.ledger import LedgerBook
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.nodes import Nodes
@@ -488,10 +488,12 @@ class ClusterModel:
             unaware=unaware_leaders(self.topics, self.leaderless),
             stale_leads={node_id: count for node_id in hosted if (count := self.stale_leads(node_id))},
         )
+        voters = voters_of(ordered, self.quorum)
         self.health = judge(
             ordered,
             quorum_leader=self.quorum.leader_id,
             had_quorum=self._quorum_tracker.had_leader,
+            is_majority_away=0 < len(voters) <= 2 * sum(self._nodes.is_away(node.node_id) for node in voters),
             under_replicated=self.under_replicated,
             leaderless=self.leaderless,
             waiting=self.waiting,

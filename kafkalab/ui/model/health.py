@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, trn
-from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.progress import logs_under_way, logs_words
 from kafkalab.ui.model.states import HEALTH_SIGNS, NODE_SIGNS, HealthLevel, NodeState
@@ -31,6 +31,7 @@ def judge(
     *,
     quorum_leader: int,
     had_quorum: bool,
+    is_majority_away: bool = False,
     under_replicated: Collection[TopicPartition],
     leaderless: Collection[TopicPartition],
     waiting: Collection[TopicPartition] = (),
@@ -41,6 +42,7 @@ def judge(
 ) -> Health:
     """What the pill says. A cut link is mentioned only while nothing worse follows from it.
 
+    :param is_majority_away: a leader stays in office for some seconds after that, but commits nothing.
     :param waiting: partitions on which acks=all waits now.
     :param awaited: the brokers for which it waits.
     :param is_starting: the cluster is starting: nodes that are missing are on their way.
@@ -51,7 +53,7 @@ def judge(
     counts = {"under_replicated": len(under_replicated), "leaderless": len(leaderless), "waiting": len(waiting)}
     if starting and not trouble and (is_starting or not had_quorum):
         return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
-    if quorum_leader < 0:
+    if quorum_leader < 0 or is_majority_away:
         if not had_quorum:
             return Health(HealthLevel.STARTING, tr("Starting") if starting or not trouble else tr("Not started"), Link.cluster(), **counts)
         return Health(HealthLevel.NO_QUORUM, tr("No quorum"), Link.quorum(), **counts)
@@ -86,6 +88,15 @@ def judge(
     if cuts:
         return Health(HealthLevel.DEGRADED, trn("Degraded · {n} link cut", "Degraded · {n} links cut", cuts), Link.cluster(), **counts)
     return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
+
+
+def voters_of(nodes: Sequence[Node], quorum: Quorum) -> list[Node]:
+    """The controllers with a vote. One that is down cannot say that it has none, so the leader's word counts if there is one."""
+    members = quorum.members
+    listed = members[quorum.leader_id].voters if quorum.leader_id in members else ()
+    if listed:
+        return [node for node in nodes if node.node_id in listed]
+    return [node for node in nodes if node.is_controller and not (node.node_id in members and members[node.node_id].is_observer)]
 
 
 def blame_machine(health: Health) -> Health:

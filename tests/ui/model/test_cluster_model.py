@@ -254,7 +254,7 @@ def test_a_leader_that_has_not_noticed_its_lost_majority_is_no_quorum() -> None:
     cluster.kill_controller(101)
     cluster.feed(model)
     model.apply([ev.NodePaused(at_ms=model.now_ms, node_id=103, cause="you")], {}, 0, model.now_ms + 1)
-    assert model.quorum.leader_id == 102 and model.notice is not None
+    assert model.quorum.leader_id == 102 and model.notice is not None and model.health.text == "No quorum"
     assert model.notice.text.endswith("out of service. A quorum needs 2 of the 3 voters: no leader can be elected and no topic created.")
 
 
