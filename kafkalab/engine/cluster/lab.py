@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, Self
 
@@ -70,6 +70,16 @@ class Lab(LocalCluster):
         record_contents: bool = True,
     ) -> None:
         check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir)
+        numbers = {"brokers": brokers, "controllers": controllers, "log_dirs": log_dirs, "port": 0 if port is None else port}
+        # NumPy's integers are no int, and work.
+        check_types(HostError, int, **{name: value for name, value in numbers.items() if not hasattr(value, "__index__")})
+        check_types(HostError, str | None, host=host, advertised_host=advertised_host)
+        check_types(HostError, Mapping, config=config or {})
+        check_types(HostError, Iterable, racks=racks)
+        # A Path has no slash at its end, so a folder that does not exist yet would become a file.
+        if record is not None and (not os.path.basename(record) or os.path.isdir(record)):
+            text = translatable("record must name a file, such as run.kafkalab, not the folder {path!r}.")
+            raise HostError(text.format(path=os.fspath(record)))
         check_types(HostError, bool, record_contents=record_contents)
         if isinstance(kafka_version, float):
             raise HostError(translatable('Give kafka_version as text, such as "3.9": as a number, 3.10 is the same as 3.1.'))

@@ -67,10 +67,32 @@ def test_a_file_that_is_no_recording_keeps_a_lab_from_starting(path: Path) -> No
     assert path.read_text() == "a thesis"
 
 
-@pytest.mark.parametrize(("name", "value"), [("record", True), ("record_contents", "false"), ("record_contents", 0), ("data_dir", 5)])
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("record", True),
+        ("record_contents", "false"),
+        ("record_contents", 0),
+        ("data_dir", 5),
+        ("brokers", "x"),
+        ("controllers", None),
+        ("port", "9092"),
+        ("log_dirs", 1.5),
+        ("host", 5),
+        ("config", "a=b"),
+        ("racks", 2),
+    ],
+)
 def test_a_lab_refuses_an_option_of_the_wrong_type(name: str, value: object) -> None:
     with pytest.raises(HostError, match=f"{name} must be of the type"):
         Lab(**{name: value})
+
+
+def test_a_lab_refuses_a_folder_as_its_recording(tmp_path: Path) -> None:
+    for folder in (tmp_path, f"{tmp_path}/new/", ""):
+        with pytest.raises(HostError, match="record must name a file"):
+            Lab(record=folder)
+    assert not (tmp_path / "new").exists()
 
 
 def test_an_audit_looks_at_the_files_of_all_its_runs_before_the_first(path: Path) -> None:
