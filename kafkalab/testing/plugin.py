@@ -96,6 +96,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
                 from kafkalab.testing.failed_tests import leave_recording
 
                 lines += leave_recording(lab, item, call, name)
+                if item.config.getoption("xmlpath", None):
+                    _add_to_failure(report, name, lines[1:])
             report.sections.append((name, "\n".join(lines)))
 
 
@@ -112,6 +114,12 @@ def pytest_runtest_teardown(item: pytest.Item) -> None:
     # Before the test's fixtures end: a client that is closed must not wait for a held request.
     for _, lab in _labs_of(item):
         lab.clear_rules()
+
+
+def _add_to_failure(report: pytest.TestReport, name: str, lines: list[str]) -> None:
+    """The file of ``--junitxml`` has the text of a failure, but not the sections of its report."""
+    if (add_section := getattr(report.longrepr, "addsection", None)) is not None and lines:
+        add_section(name, "\n".join(lines))
 
 
 def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:

@@ -7,6 +7,7 @@ import re
 import subprocess
 import sys
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
@@ -119,7 +120,9 @@ def test_a_project_with_the_example_of_the_manual(tmp_path: Path, arguments: tup
 
 
 def test_a_failed_test_is_told_its_own_findings(tmp_path: Path) -> None:
-    printed = run_pytest(tmp_path, FINDINGS, "-o", "kafkalab_recordings=kept")
+    printed = run_pytest(tmp_path, FINDINGS, "-o", "kafkalab_recordings=kept", "--junitxml=report.xml")
+    cases = ElementTree.parse(tmp_path / "report.xml").iter("testcase")
+    assert sum("\nrecording: kafkalab open " in "".join(case.itertext()) for case in cases) >= 3, printed
     assert len(list((tmp_path / "kept").iterdir())) == 5, printed
     assert re.search(r"^recording: kafkalab open .*test_setup-", printed, re.MULTILINE), printed
     reports = re.split(r"_+ test_it\[(.*?)\] _+", printed)[1:]
