@@ -135,6 +135,21 @@ def test_a_position_has_no_room_for_a_part_of_a_lane(window: MainWindow) -> None
     assert len(counts) > 1
 
 
+def test_a_position_has_more_lanes_until_a_reset_is_chosen(window: MainWindow) -> None:
+    window.context.show_link(Link.group("billing"))
+    window.context.show_page(GROUP, "offsets")
+    window.resize(1_366, 700)
+    (position,) = window.findChildren(PositionTab)
+    counts = []
+    for text in ("", "no time"):
+        position.form.field.setText(text)
+        for _ in range(LAYOUT_ROUNDS):
+            QApplication.processEvents()
+        assert position.button.isVisible() == bool(text)
+        counts.append(len(position.picture.lanes))
+    assert counts[0] >= max(3, counts[1])
+
+
 def test_without_topics_the_tab_offers_to_create_one(make_window: MakeWindow, model: ClusterModel) -> None:
     view = log_tab(make_window())
     assert view.topic_name == "" and not view.picture.isVisible()

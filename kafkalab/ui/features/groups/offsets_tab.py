@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import QModelIndex
-from PySide6.QtWidgets import QMenu, QPushButton
+from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
 from kafkalab.engine.client.resets import OffsetChange
 from kafkalab.engine.common.ids import TopicPartition
@@ -113,9 +113,12 @@ class OffsetsTab(StageView):
         self.tool_line = ToolLine(context)
         column = stage_column(self)
         column.addWidget(self.form)
-        column.addLayout(padded_row(self.button, self.status, grows=self.status))
+        self._button_row, self._tool_row = QWidget(), QWidget()
+        self._button_row.setLayout(padded_row(self.button, self.status, grows=self.status))
+        self._tool_row.setLayout(padded_row(self.tool_line))
+        column.addWidget(self._button_row)
         column.addWidget(self.table, 1)
-        column.addLayout(padded_row(self.tool_line))
+        column.addWidget(self._tool_row)
         self.form.changed.connect(self._read_form)
         self.form.field.returnPressed.connect(self.button.click)
         self.button.clicked.connect(self._press)
@@ -170,6 +173,9 @@ class OffsetsTab(StageView):
         rows = [OffsetRow(one.partition, one.old.offset if one.old else -1, one.new, one.log) for one in self._changes]
         self.table.source.set_rows(rows or (self._present_rows(group) if group else []))
         self.tool_line.show_tool(self._reset.tool if self._reset else ())
+        # Until a reset is chosen, a small screen needs the room for the lanes.
+        self._button_row.setVisible(bool(self._reset or self._problem or self._done or not group))
+        self._tool_row.setVisible(self._reset is not None)
         self.form.setEnabled(not is_waiting and not self._context.is_past)
         self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset once it is empty") if members else tr("Reset offsets"))
         self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
@@ -191,11 +197,7 @@ class OffsetsTab(StageView):
         elif self._done:
             self.status.say(self._done, "ok")
         else:
-            self.status.say(
-                tr("Choose new offsets for {group}. A preview comes first.").format(group=short_name(self._group_id))
-                if group
-                else tr("Select a group first.")
-            )
+            self.status.say("" if group else tr("Select a group first."))
 
     def _present_rows(self, group: Group) -> list[OffsetRow]:
         """The offsets of the last sample, so that the rows add up to the lag that the rest of the window shows."""

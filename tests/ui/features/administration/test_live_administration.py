@@ -168,7 +168,7 @@ def test_a_typed_reset_does_not_pass_to_other_topics_or_groups(live: LiveWindow)
     tab.refresh()
     assert "--topic brief" in tab.tool_line.words()
     live.lab.delete_group("leaving")
-    live.wait(lambda: "Choose new offsets" in tab.status.whole_text())
+    live.wait(lambda: not tab.status.whole_text())
     assert not tab.button.isEnabled()
 
 
