@@ -24,6 +24,7 @@ from kafkalab.engine.client.transport import CANCELLED
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.saved.library import bootstrap_address
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.texts import counted
 from kafkalab.records.exact_json import write_json
 from kafkalab.records.files.exporting import Row, export_records, row_of, row_of_new
 from kafkalab.records.files.importing import RecordFile
@@ -163,7 +164,7 @@ def _outcome(sending: Sending | None) -> str:
 
 
 def _records(count: int) -> str:
-    return "1 record" if count == 1 else f"{count:,} records"
+    return counted(count, "record", ",")
 
 
 def _tell(*lines: str) -> None:

@@ -23,6 +23,7 @@ from kafkalab.engine.cluster.plan.settings import node_settings
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
+from kafkalab.engine.common.texts import counted
 from kafkalab.engine.recording.file import opening_line
 from kafkalab.engine.simulation.nemesis import KINDS
 from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
@@ -79,10 +80,10 @@ class _Totals:
 
     def line(self, wall_s: float) -> str:
         return (
-            f"{self.seeds} seeds, {self.wrong} wrong; {self.virtual_ms / 60_000:.1f} minutes in {wall_s:.1f} s "
-            f"({self.virtual_ms / 1000 / max(wall_s, 1e-9):.0f} times as fast); {self.kills} nodes killed, {self.failovers} partitions "
-            f"led by another broker, {self.acknowledged} records acknowledged, {self.lost_lawfully} of them lost where that is "
-            f"lawful, {self.steps} steps"
+            f"{counted(self.seeds, 'seed')}, {self.wrong} wrong; {self.virtual_ms / 60_000:.1f} minutes in {wall_s:.1f} s "
+            f"({self.virtual_ms / 1000 / max(wall_s, 1e-9):.0f} times as fast); {counted(self.kills, 'node')} killed, "
+            f"{counted(self.failovers, 'partition')} led by another broker, {counted(self.acknowledged, 'record')} acknowledged, "
+            f"{self.lost_lawfully} of them lost where that is lawful, {self.steps} steps"
         )
 
 

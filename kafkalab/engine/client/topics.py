@@ -138,7 +138,9 @@ def add_partitions(client: KafkaClient, topic: str, total: int) -> None:
     """Raise the number of a topic's partitions, and wait until the new ones have leaders that respond."""
     before = len(client.retry(lambda: client.topic(topic, fresh=True)).partitions)
     if total <= before:
-        raise ClientError(translatable("{topic} has {count} partitions, and Kafka can only add more.").format(topic=topic, count=before))
+        one = translatable("{topic} has 1 partition, and Kafka can only add more.")
+        text = one if before == 1 else translatable("{topic} has {count} partitions, and Kafka can only add more.")
+        raise ClientError(text.format(topic=topic, count=before))
     body: CreatePartitionsRequest.Body = {
         "topics": [{"name": topic, "count": total, "assignments": None}],
         "timeout": client.broker_timeout_ms,

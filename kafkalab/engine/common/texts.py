@@ -47,6 +47,11 @@ def joined(parts: Iterable[object], separator: str = ", ") -> str:
     return translatable(template).format(**values)
 
 
+def counted(count: int, noun: str, spec: str = "") -> str:
+    """``1 seed``, ``2 seeds``: for English that is not translated, and a noun with a regular plural."""
+    return f"{count:{spec}} {noun}{'' if count == 1 else 's'}"
+
+
 def edited(text: str, edit: Callable[[str], str]) -> str:
     """A text with its values changed, such as ids replaced by names. A text without a template is changed as a whole."""
     if not isinstance(text, Translatable):

@@ -8,6 +8,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Final
 
+from kafkalab.engine.common.texts import counted
 from kafkalab.tools.clients.options import simple_name
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.java import show
@@ -37,7 +38,7 @@ def find_deserializer(java_class: str, encoding: str = "UTF-8") -> Deserialize |
 
 def _number(name: str, layout: struct.Struct, data: bytes) -> str:
     if len(data) != layout.size:
-        hint = f"The data has {len(data)} bytes, so another serializer wrote it. It begins with: {_escaped(data[:20])}"
+        hint = f"The data has {counted(len(data), 'byte')}, so another serializer wrote it. It begins with: {_escaped(data[:20])}"
         raise ToolError(f"Size of data received by {name} is not {layout.size}", exception=_EXCEPTION, hint=hint)
     (value,) = layout.unpack(data)
     if layout.format == ">f":

@@ -13,6 +13,7 @@ from typing import Any, Final, cast
 from confluent_kafka import KafkaError
 
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.texts import counted
 from kafkalab.tools.clients import options
 from kafkalab.tools.clients.connection import failure_of, log_error
 from kafkalab.tools.clients.sender import Sender
@@ -170,7 +171,7 @@ class _Session:
         self._failed += 1
         self._last_failure = failure
         if not self._is_sync:
-            key_size, value_size = ("null" if data is None else f"{len(data)} bytes" for data in (key, value))
+            key_size, value_size = ("null" if data is None else counted(len(data), "byte") for data in (key, value))
             text = f"Error when sending message to topic {self._sender.topic} with key: {key_size}, value: {value_size} with error:"
             log_error(self._call, text, failure)
             self._call.data({"error": failure.error.name if failure.error else "FAILED", "message": failure.message})

@@ -21,7 +21,7 @@ from kafkalab.ui.theme.formats import (
     format_clock,
     format_count,
     format_offset,
-    format_rate,
+    format_record_rate,
     format_span,
 )
 
@@ -59,7 +59,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
         Fact(tr("size"), topic_size(topic)),
         Fact(
             tr("written"),
-            f"{format_rate(sum(one.records.rate for one in partitions), tr('records'))} · "
+            f"{format_record_rate(sum(one.records.rate for one in partitions))} · "
             f"{format_byte_rate(sum(one.appended.rate for one in partitions))}",
         ),
     ]
@@ -121,7 +121,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     held = partition.leader_replica
     if held is not None and held.segments >= 0:
         facts.append(Fact(tr("segments"), f"{format_count(held.segments)} · {format_bytes(held.size_bytes)}"))
-    facts.append(Fact(tr("written"), f"{format_rate(partition.records.rate, tr('records'))} · {format_byte_rate(partition.appended.rate)}"))
+    facts.append(Fact(tr("written"), f"{format_record_rate(partition.records.rate)} · {format_byte_rate(partition.appended.rate)}"))
     controllers = [node.node_id for node in model.controllers]
     stale_leaders = model.stale_leaders(partition)
     if model.attachment is None:

@@ -73,6 +73,11 @@ def format_rate(per_second: float, what: str = "") -> str:
     return f"{number}{' ' if unit or what else ''}{unit}{' ' if unit and what else ''}{what}/s"
 
 
+def format_record_rate(per_second: float) -> str:
+    """``1 record/s``, ``45.1 k records/s``."""
+    return tr("1 record/s") if round(per_second) == 1 else format_rate(per_second, tr("records"))
+
+
 def format_ms(value_ms: float) -> str:
     """A measured duration in milliseconds: ``1,539 ms``."""
     return f"{format_count(round(value_ms))} ms"

@@ -164,7 +164,8 @@ def describe_fault(fault: LinkFault) -> str:
     if fault.loss:
         parts.append(translatable("{percent:g} % lost").format(percent=fault.loss * 100))
     if fault.bytes_per_second:
-        parts.append(translatable("{rate:g} bytes/s").format(rate=fault.bytes_per_second))
+        rate = fault.bytes_per_second
+        parts.append(translatable("1 byte/s") if rate == 1 else translatable("{rate:g} bytes/s").format(rate=rate))
     return joined(parts) or translatable("no fault")
 
 

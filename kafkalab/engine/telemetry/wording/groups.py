@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from typing import Final
 
+from kafkalab.engine.common.texts import counted
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
@@ -35,7 +36,7 @@ def _stepped(event: RebalanceStepped, say: Voice) -> Words:
     if event.removal:
         gone = say.names([step.member_id for step in event.members if step.phase == "gone"])
         return Words(f"member {gone} removed from group {event.group_id}", event.removal)
-    steps = say.names([f"{step.member_id} {step.phase} with {len(step.owned)} partitions" for step in event.members])
+    steps = say.names([f"{step.member_id} {step.phase} with {counted(len(step.owned), 'partition')}" for step in event.members])
     return Words(f"group {event.group_id}, generation {event.generation}", steps, event.cause)
 
 

@@ -6,6 +6,7 @@ import logging
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from kafkalab.engine.common.texts import counted
 from kafkalab.engine.telemetry.events import Event
 
 
@@ -42,7 +43,7 @@ class Voice:
 
     def size(self, size_bytes: int) -> str:
         """A number of bytes."""
-        return f"{size_bytes} bytes"
+        return counted(size_bytes, "byte")
 
     def clock_offset(self, seconds: float) -> str:
         """How far a clock is off."""

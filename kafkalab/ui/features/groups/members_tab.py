@@ -20,7 +20,7 @@ from PySide6.QtWidgets import (
 
 from kafkalab.ui.features.groups.assignment_matrix import AssignmentMatrix
 from kafkalab.ui.itemmodels.tables import Column, TableModel
-from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
@@ -32,7 +32,6 @@ from kafkalab.ui.shell.selection import Selection
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import (
     format_clock,
-    format_count,
 )
 from kafkalab.ui.theme.tokens import DARK, ROW_HEIGHT, Theme
 from kafkalab.ui.widgets.actions import ActionRegistry
@@ -214,7 +213,12 @@ class GroupsView(StageView):
         self._matrix_scroll.setFixedHeight(min(self._matrix.height(), 200) + bar)
         self._arrange()
         self._lag_title.set_text(
-            tr("Lag, last two minutes · now {lag} records · {span}").format(lag=format_count(group.lag), span=group.lag_time_words)
+            trn(
+                "Lag, last two minutes · now {n} record · {span}",
+                "Lag, last two minutes · now {n} records · {span}",
+                group.lag,
+                span=group.lag_time_words,
+            )
             if has_offsets(group)
             else tr("Lag, last two minutes")
         )

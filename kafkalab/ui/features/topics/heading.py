@@ -12,7 +12,7 @@ from kafkalab.ui.model.states import HealthLevel, Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.page_head import Diagnosis, Heading
 from kafkalab.ui.terms import with_terms
-from kafkalab.ui.theme.formats import format_offset, format_rate, join_names
+from kafkalab.ui.theme.formats import format_offset, format_record_rate, join_names
 
 
 def all_topics_heading(context: WindowContext) -> Heading:
@@ -32,7 +32,7 @@ def topic_heading(context: WindowContext) -> Heading:
         with_terms("min.insync.replicas ") + format_offset(topic.min_insync_replicas),
         ("≤ " if is_upper_bound and records > 0 else "") + trn("{n} record", "{n} records", max(0, records)),
         topic_size(topic),
-        format_rate(sum(one.records.rate for one in topic.partitions.values()), tr("records")),
+        format_record_rate(sum(one.records.rate for one in topic.partitions.values())),
     )
     return Heading(topic.name, facts)
 

@@ -13,7 +13,7 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.calls import Call, call
 from kafkalab.ui.itemmodels.tables import Column
-from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.forecast import deletion_words, unread_words
 from kafkalab.ui.shell.changes.amounts import is_integer, parse_integer
 from kafkalab.ui.shell.changes.change_dialog import ChangeDialog
@@ -40,7 +40,12 @@ class AddPartitionsDialog(ChangeDialog):
     def read(self) -> Call:
         if (total := parse_integer(self.total.text())) <= self._count:
             raise ValueError(
-                tr("{topic} has {count} partitions, and Kafka can only add more.").format(topic=self._topic, count=self._count)
+                trn(
+                    "{topic} has {n} partition, and Kafka can only add more.",
+                    "{topic} has {n} partitions, and Kafka can only add more.",
+                    self._count,
+                    topic=self._topic,
+                )
             )
         return call("add_partitions", self._topic, total)
 

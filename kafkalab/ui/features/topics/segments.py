@@ -18,7 +18,7 @@ from kafkalab.ui.model.entities import Partition, Replica
 from kafkalab.ui.model.picture.records import main_replica
 from kafkalab.ui.model.retention import policy_words
 from kafkalab.ui.shell.context import WindowContext
-from kafkalab.ui.theme.formats import format_bytes, format_offset, format_rate, with_units_bound
+from kafkalab.ui.theme.formats import format_bytes, format_offset, format_record_rate, with_units_bound
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import ElidedLabel, label, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
@@ -77,7 +77,7 @@ def segments_line(partition: Partition, replica: Replica, now_ms: float) -> str:
     parts = [
         str(partition.topic_partition),
         tr("broker {id}").format(id=replica.node_id),
-        format_rate(partition.records.rate, tr("records")),
+        format_record_rate(partition.records.rate),
         trn("{n} segment", "{n} segments", replica.segments),
     ]
     if replica.segments > len(replica.segment_list) > 0:
