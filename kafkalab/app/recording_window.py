@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import NoReturn
+from typing import Final, NoReturn
 
 from PySide6.QtCore import QObject, QSettings, QTimer, Signal
 
@@ -25,6 +25,8 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.shell.stage import CLUSTER
 from kafkalab.ui.theme.formats import format_clock
 from kafkalab.ui.theme.plain_text import window_title
+
+HIDDEN_MAX_MS: Final = 2_000
 
 
 class _RecordedHost(ForwardedCommands):
@@ -49,7 +51,7 @@ class _RecordedHost(ForwardedCommands):
 
 
 class RecordingWindow(QObject):
-    """Goes to the wanted moment as soon as it is read, unless the user has moved by then.
+    """Appears at the wanted moment. If reading takes long, it appears before, and goes there unless the user has moved by then.
 
     :param at_ms: by default the recording's failure, or else a scenario's first step, or else its end.
     """
@@ -81,6 +83,9 @@ class RecordingWindow(QObject):
         self.window.context.moment_changed.connect(self._leave_to_user)
         if recording.warning:
             self.window.tell(tr_message(recording.warning), error=True)
+        self._appear = QTimer(self, singleShot=True)
+        self._appear.timeout.connect(self.window.show)
+        self._appear.start(HIDDEN_MAX_MS)
         self.feed.read_some()
 
     def _follow_reading(self) -> None:
@@ -89,12 +94,18 @@ class RecordingWindow(QObject):
         if self.feed.is_reading:
             share = (history.end_ms - recording.start_ms) / max(recording.end_ms - recording.start_ms, 1)
             context.recording_words += " · " + tr("reading… {percent} %").format(percent=int(100 * share))
-        if self._wanted_ms is not None and (history.end_ms > self._wanted_ms or not self.feed.is_reading):
-            context.player.show(history.moment_of(self._wanted_ms))
+        if (wanted_ms := self._wanted_ms) is not None and (history.end_ms > wanted_ms or not self.feed.is_reading):
+            self._wanted_ms = None
+            context.player.show(history.moment_of(wanted_ms))
             if self.scenario_panel is not None:
                 self.scenario_panel.show_sight()
-        elif not self._has_begun:
-            context.player.show(history.start_ms)
+            if self._appear.isActive():
+                self._appear.stop()
+                self.window.show()
+        elif wanted_ms is not None:
+            context.recording_words += " · " + tr("goes to {time} when that is read").format(time=format_clock(wanted_ms))
+            if not self._has_begun:
+                context.player.show(history.start_ms)
         self._has_begun = True
         if self.feed.is_damaged:
             text = tr("The recording is damaged, and is shown up to {time}.").format(time=format_clock(history.end_ms))
@@ -108,6 +119,7 @@ class RecordingWindow(QObject):
 
     def _close(self) -> None:
         self.feed.stop()
+        self._appear.stop()
         self._gateway.close()
         # Qt ignores a close inside the event of another.
         QTimer.singleShot(0, self, self._finish)

@@ -80,7 +80,6 @@ class Recordings(QObject):
         self.windows.append(opened)
         opened.closed.connect(lambda: self._forget(opened))
         self.offer(opened.window.context)
-        opened.window.show()
         return opened
 
     def close(self) -> None:

@@ -9,7 +9,7 @@ from typing import Final
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.faults import CLIENTS, Faults, NameOf, TroubledLink, party_list
-from kafkalab.ui.model.health import Health
+from kafkalab.ui.model.health import Health, voters_of
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.outages import Outage
 from kafkalab.ui.model.progress import logs_words
@@ -21,6 +21,7 @@ TOGETHER_MS: Final = 100.0
 """Clients that could write again within this time of each other are told as one."""
 NAMED_MAX: Final = 3
 """The notice has one line: of more parties it gives only the number."""
+_ONLY_SHOW: Final = frozenset({"why", "show", "proof", "ledger.show", "ledger.dismiss"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,6 +34,11 @@ class NoticeAction:
     link: Link
     subject: object = None
     """What the handler gets instead of the link, such as a question of ``model/why.py``."""
+
+    @property
+    def is_command(self) -> bool:
+        """Whether it changes the cluster."""
+        return self.action not in _ONLY_SHOW
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +61,10 @@ def compose_notice(
     if health.level is HealthLevel.NO_QUORUM:
         # Without a quorum no broker that comes back is unfenced: controllers come first.
         controllers_first = sorted(out, key=lambda node: not node.is_controller)
-        said = _without_quorum(nodes, health, costs)
+        if quorum.leader_id < 0:
+            said = _without_quorum(nodes, health, costs)
+        else:
+            said = " ".join(filter(None, (_state_words(out), _majority_words(nodes, out, quorum), _worst(health, costs))))
         if starting := [node for node in nodes if _is_starting(node)]:
             said += " " + tr("{names} cannot finish starting without an active controller.").format(names=_names(starting))
         return Notice(f"{_cut_words(cuts, name_of)} {said}" if cuts else said, _actions(controllers_first, cuts), Tone.ERROR)
@@ -90,8 +99,7 @@ def starvation_notice(health: Health, costs: Costs) -> Notice:
 
 def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
     """A leader that has lost its majority stays in office until it notices, some seconds later."""
-    observers = {member.node_id for member in quorum.members.values() if member.is_observer}
-    voters = {node.node_id for node in nodes if node.is_controller} - observers
+    voters = {node.node_id for node in voters_of(nodes, quorum)}
     count = len(voters - {node.node_id for node in out})
     if 2 * count <= len(voters):
         return tr("A quorum needs {needed} of the {total} voters: no leader can be elected and no topic created.").format(
@@ -304,7 +312,7 @@ def _cut_words(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     """ "Broker 2 is cut off from controllers 101, 102, 103." """
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
-        return trn("{n} link are cut.", "{n} links are cut.", len(cuts))
+        return trn("{n} link is cut.", "{n} links are cut.", len(cuts))
     party = min(common)
     name = name_of(party)
     others = [cut.other(party) for cut in cuts]

@@ -102,7 +102,7 @@ class WindowContext(QObject):
         self.jobs = Jobs(self)
         self.undo = UndoStack(gateway, self)
         self.stage = Stage()
-        self.top_bar = TopBar(cluster)
+        self.top_bar = TopBar(cluster, has_cluster=has_cluster)
         self.inspector = InspectorPanel(cluster, self.selection, self.registry)
         self.services: dict[str, object] = {}
         """What features offer to each other, by name."""

@@ -27,8 +27,6 @@ from kafkalab.ui.widgets.boxes import hbox, vbox
 HEIGHT: Final = 50
 MARKS: Final = {Tone.WARN: "▲", Tone.ERROR: "✕"}
 """The sign of a diagnosis, on its page and in the sidebar. One of another tone is a remark, and marks nothing."""
-_LINKS: Final = frozenset({"why", "show", "proof", "ledger.show", "ledger.dismiss"})
-"""The actions that change nothing in the cluster."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,7 +191,7 @@ class DiagnosisBox(QWidget):
         if before is None or found.actions != before.actions:
             _clear(self._buttons)
             for action in reversed(found.actions):
-                button = LinkLabel(action.label) if action.action in _LINKS else QPushButton(caption(action.label))
+                button = QPushButton(caption(action.label)) if action.is_command else LinkLabel(action.label)
                 button.setObjectName(action.action)
                 button.clicked.connect(partial(self._choose, action))
                 self._buttons.addWidget(button)

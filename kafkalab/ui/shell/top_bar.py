@@ -112,9 +112,9 @@ class TopBar(QWidget):
     palette_requested = Signal()
     connect_requested = Signal()
 
-    def __init__(self, cluster: ClusterModel, parent: QWidget | None = None) -> None:
+    def __init__(self, cluster: ClusterModel, parent: QWidget | None = None, *, has_cluster: bool = True) -> None:
         super().__init__(parent)
-        self._cluster = cluster
+        self._cluster, self._has_cluster = cluster, has_cluster
         self.hides_health = False
         set_background(self, "topbar")
         self.setFixedHeight(HEIGHT)
@@ -146,7 +146,7 @@ class TopBar(QWidget):
         is_wide = self.width() >= WIDE_FROM
         self._hint.setVisible(is_wide)
         self._keys.setFixedWidth(SEARCH_WIDTH if is_wide else SEARCH_WIDTH // 4)
-        self._connect.setVisible(self._cluster.attachment is None)
+        self._connect.setVisible(self._has_cluster and self._cluster.attachment is None)
         self.set_open(self._is_open)
 
     def follow_palette(self, action: QAction) -> None:

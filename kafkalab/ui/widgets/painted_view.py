@@ -189,7 +189,7 @@ class PaintedView(QWidget):
         if region is before:
             return
         self._hover = region
-        self.setCursor(Qt.CursorShape.PointingHandCursor if region is not None else Qt.CursorShape.ArrowCursor)
+        self.setCursor(Qt.CursorShape.PointingHandCursor if region is not None and region.is_enabled else Qt.CursorShape.ArrowCursor)
         self.hovered.emit(None if region is None else region.link)
         self.update()
 

@@ -33,6 +33,12 @@ class HitRegion:
     name: str  # for screen readers
     tip: Callable[[], str] | None = None
     action: NoticeAction | None = None
+    is_enabled: bool = True
+
+    @classmethod
+    def of_action(cls, rect: QRectF, action: NoticeAction, refusal: str) -> HitRegion:
+        """A link or button. A refusal disables it, and is its tip."""
+        return cls(rect, action.link, Shape.TEXT, action.label, lambda: refusal, action, is_enabled=not refusal)
 
 
 class HitRegions:

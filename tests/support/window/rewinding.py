@@ -23,6 +23,7 @@ from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLUSTER
 from kafkalab.ui.widgets.painted_view import PaintedView
+from tests.support.window.pictures import map_of
 from tests.support.window.telemetry_samples import SampleCluster
 
 LAYOUT_ROUNDS = 8
@@ -95,6 +96,8 @@ class RewindJudge:
     def __post_init__(self) -> None:
         # So that pages have the same size in the past.
         self.window.past_bar.setFixedHeight(0)
+        # Commands are grey in the past, and the map paints its own.
+        map_of(self.window).why_no_commands = str
         self.window.context.appearance.set_reduced_motion(True)
 
     def _places(self) -> list[Place]:

@@ -33,7 +33,9 @@ class Story:
 
 
 @pytest.fixture
-def story() -> Story:
+def story(monkeypatch: pytest.MonkeyPatch) -> Story:
+    # No checkpoint is due because a frame was slow.
+    monkeypatch.setattr("kafkalab.ui.model.history.thread_time", float)
     return Story()
 
 

@@ -28,6 +28,7 @@ from kafkalab.ui.shell.past import LENGTH
 from kafkalab.ui.shell.preferences import PreferencesDialog
 from kafkalab.ui.shell.stage import CLUSTER, TOPIC, TOPICS
 from tests.support.window.accessibility import obstacles
+from tests.support.window.pictures import map_of
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 from tests.ui.window.fakes import NotingHost
@@ -132,6 +133,14 @@ def test_a_diagnosis_of_the_past_offers_its_links_but_no_command(scene: Scene) -
     assert "shows the past" in buttons["Restart broker 2"].toolTip()
 
 
+def test_the_map_of_the_past_offers_its_links_but_no_command(scene: Scene) -> None:
+    scene.window.context.show_moment(scene.killed_ms)
+    (view := map_of(scene.window)).grab()
+    links = {one.name: one for one in view.regions if one.action is not None}
+    assert links["Why?"].is_enabled and not (restart := links["Restart broker 2"]).is_enabled
+    assert restart.tip is not None and "shows the past" in restart.tip()
+
+
 def test_the_strip_shortens_every_long_name_of_the_newest_event(scene: Scene) -> None:
     note = FailureNoted(at_ms=scene.cluster.now_ms, node_id=-1, title="x" * 240, detail="what happened")
     scene.window.history.note(note)
@@ -190,8 +199,20 @@ def test_a_saved_recording_opens_by_a_drop_and_a_foreign_file_is_refused(
     assert list(window.cluster.timeline) == list(scene.window.cluster.timeline)
     assert window.context.player.at_ms == scene.player.at_ms and "without keys" in window.past_bar.sentence.whole_text()
     assert not window.gateway.bootstrap_servers() and "no cluster" in window.registry["topic.create"].toolTip()
+    assert "Connect a client" not in [one.text() for one in window.top_bar.findChildren(QAbstractButton) if one.isVisible()]
     window.stage.show_page(TOPIC, "records")
     assert window.stage.tab.built is None and "A recording does not have this" in window.stage.tab.why_not()
+
+
+def test_the_window_of_a_file_appears_at_the_wanted_moment(scene: Scene, recordings: Recordings, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("kafkalab.ui.bridge.recording_feed.SLICE_S", 0)
+    assert scene.window.history.recording is not None
+    opened = recordings.show(Path("long.kafkalab"), scene.window.history.recording.copy(), scene.killed_ms)
+    assert "when that is read" in opened.window.past_bar.sentence.whole_text()
+    while not opened.window.isVisible():
+        assert opened.feed.is_reading
+        opened.feed.read_some()
+    assert opened.window.context.player.at_ms == scene.killed_ms and opened.feed.is_reading
 
 
 def test_a_failed_test_opens_at_its_failure_and_nonsense_ends_the_reading(qtbot: QtBot, recordings: Recordings) -> None:

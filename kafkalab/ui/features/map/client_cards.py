@@ -57,7 +57,7 @@ def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> H
     return HitRegion(layout.more_rect, action.link, Shape.CARD, action.label, lambda: tr("Click to see all connections."), action)
 
 
-def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme) -> HitRegion:
+def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme, refusal: str) -> HitRegion:
     """In place of the cards: what appears here, and a button for the sample traffic."""
     sentence = QRectF(zone.left(), zone.top() + 4, zone.width(), 20)
     draw_text(painter, sentence, tr("Clients appear here when they connect."), ui_font(), theme.muted, CENTRE)
@@ -65,5 +65,5 @@ def draw_no_clients(painter: QPainter, zone: QRectF, theme: Theme) -> HitRegion:
     width = text_width(action.label, ui_font()) + 28
     button = QRectF(round(zone.center().x() - width / 2), sentence.bottom() + 6, round(width), tokens.BUTTON_HEIGHT)
     rounded(painter, button, tokens.RADIUS_FIELD, theme.raised, pen(theme.line))
-    draw_text(painter, button, action.label, ui_font(), theme.text, CENTRE)
-    return HitRegion(button, action.link, Shape.TEXT, action.label, action=action)
+    draw_text(painter, button, action.label, ui_font(), theme.off if refusal else theme.text, CENTRE)
+    return HitRegion.of_action(button, action, refusal)

@@ -5,6 +5,7 @@ The widget decides what is drawn when. Each kind of thing has a module of its ow
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from time import perf_counter
 from typing import Final
@@ -78,6 +79,7 @@ class ClusterView(PaintedView):
 
     def __init__(self, model: ClusterModel, parent: QWidget | None = None, *, offers: Offers | None = None) -> None:
         super().__init__(model, parent)
+        self.why_no_commands: Callable[[], str] = str
         self._offers = offers
         self.ringed_row = ""
         self.hides_notice = False
@@ -266,7 +268,7 @@ class ClusterView(PaintedView):
             self.regions.add(fault_region(line, model))
         self._offered = None if self._offers is None else self._offers.notice()
         if (notice := None if self.hides_notice else model.notice or self._offered) is not None:
-            for region in draw_notice(painter, places, notice, theme):
+            for region in draw_notice(painter, places, notice, theme, self.why_no_commands()):
                 self.regions.add(region)
         if notice is None or legend_height:
             draw_legend(painter, places, QRectF(0, self.height() - LEGEND_HEIGHT - 2, self.width(), LEGEND_HEIGHT), theme)
@@ -285,7 +287,7 @@ class ClusterView(PaintedView):
             self.regions.add(draw_more_clients(painter, places, self.theme))
         if not places.clients and self.model.brokers and places.client_zone.height() >= 40:
             if self.model.attachment is None:
-                self.regions.add(draw_no_clients(painter, places.client_zone, self.theme))
+                self.regions.add(draw_no_clients(painter, places.client_zone, self.theme, self.why_no_commands()))
             else:
                 words = tr("Brokers do not tell a client about other clients.")
                 draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
@@ -356,7 +358,7 @@ class ClusterView(PaintedView):
     def _draw_hover(self, painter: QPainter) -> None:
         """Underline a link, ring a replica."""
         hover = self._hover
-        if hover is None or hover.link == self.selection:
+        if hover is None or not hover.is_enabled or hover.link == self.selection:
             return
         if hover.action is not None:
             rect = hover.rect

@@ -53,6 +53,7 @@ def install(context: WindowContext) -> None:
     offers = Offers(context)
     view = ClusterView(cluster, offers=offers)
     _add_tour(context, view, offers)
+    view.why_no_commands = context.gateway.why_not
     context.player.pace_changed.connect(lambda: view.set_pace(context.player.pace))
 
     def follow_hiding() -> None:

@@ -14,14 +14,17 @@ from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import ui_font
 from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import draw_text, line_rect, pen, rounded, text_width, two_lines
-from kafkalab.ui.widgets.regions import HitRegion, Shape
+from kafkalab.ui.widgets.regions import HitRegion
 
 WIDTH_MIN: Final = 380.0
 _SEPARATOR: Final = " · "
 
 
-def draw_notice(painter: QPainter, layout: StageLayout, notice: Notice, theme: Theme) -> list[HitRegion]:
-    """Draw the text in one line or two and the links below it. Returns the links' regions."""
+def draw_notice(painter: QPainter, layout: StageLayout, notice: Notice, theme: Theme, refusal: str) -> list[HitRegion]:
+    """Draw the text in one line or two and the links below it. Returns the links' regions.
+
+    :param refusal: why commands are off, if they are.
+    """
     font = ui_font()
     stage_width, stage_height = layout.size
     separator_width = text_width(_SEPARATOR, font)
@@ -43,7 +46,7 @@ def draw_notice(painter: QPainter, layout: StageLayout, notice: Notice, theme: T
             x += separator_width
         label_width = text_width(action.label, font)
         rect = line_rect(x, y, label_width + 1, 18)
-        draw_text(painter, rect, unmarked(action.label), font, theme.accent, elide=False)
-        regions.append(HitRegion(rect, action.link, Shape.TEXT, action.label, action=action))
+        regions.append(HitRegion.of_action(rect, action, refusal if action.is_command else ""))
+        draw_text(painter, rect, unmarked(action.label), font, theme.accent if regions[-1].is_enabled else theme.off, elide=False)
         x += label_width
     return regions
