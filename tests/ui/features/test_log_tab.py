@@ -126,7 +126,7 @@ def test_a_position_has_no_room_for_a_part_of_a_lane(window: MainWindow) -> None
     (position,) = window.findChildren(PositionTab)
     _, lane_height, others = heights(position.picture.scene)
     counts = set()
-    for height in range(700, 900, 40):
+    for height in range(580, 780, 40):
         window.resize(1_366, height)
         for _ in range(LAYOUT_ROUNDS):
             QApplication.processEvents()

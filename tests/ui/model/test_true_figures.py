@@ -90,6 +90,7 @@ def test_a_broker_that_starts_without_a_quorum_says_what_it_waits_for(model: Clu
     assert [node.obstacle for node in model.brokers] == ["", "", "waits for a quorum"]
     assert "waits for a quorum" in [fact.value for fact in inspect_node(model, model.nodes[3], model.now_ms).facts]
     assert model.notice is not None and model.notice.text.endswith("Broker 3 cannot finish starting without an active controller.")
+    model.apply([replace(started, node_id=103, role="controller")], {}, 0, model.now_ms)
     cluster.elect(101)
     cluster.run(model, 100)
     assert model.nodes[3].obstacle == ""
