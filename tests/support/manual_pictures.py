@@ -1,4 +1,4 @@
-"""Makes the pictures of the manual and the README: ``python -m tests.support.manual_pictures [FOLDER]``.
+"""Makes the pictures of the manual and the README: ``python -m tests.support.manual_pictures [FOLDER] [--only PART]``.
 
 The real program runs on Qt's offscreen platform, over a new cluster with the sample traffic. Pillow, of the extra ``installers``, reduces
 each picture to a palette, which makes its file much smaller.
@@ -6,16 +6,19 @@ each picture to a palette, which makes its file much smaller.
 
 from __future__ import annotations
 
+import argparse
 import os
-import sys
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 from typing import Final
 
 from confluent_kafka import Producer
 from PIL import Image
+from PySide6.QtGui import QCursor
 from PySide6.QtWidgets import QApplication, QWidget
 
 from kafkalab.engine.cluster.options import ClusterOptions
@@ -23,7 +26,10 @@ from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
+from kafkalab.ui.widgets.term_places import show_term
 from kafkalab.workload import traffic
+from tests.support.tutorial import follow_tutorial
+from tests.support.window.pictures import map_of
 from tests.support.window.whole_program import Condition, Steps, User, use_program
 
 PICTURES: Final = Path(__file__).parents[2] / "resources" / "manual" / "pictures"
@@ -33,6 +39,8 @@ HISTORY_S: Final = 12.0
 """Rates and charts need this much traffic."""
 SETTLE_S: Final = 2.5
 """A page asks the cluster, and its animations end."""
+FILM_SIZE_PX: Final = (980, 720)
+FRAME_S: Final = 0.1
 
 
 def after(seconds: float) -> Condition:
@@ -93,14 +101,81 @@ def show_loss(user: User, folder: Path) -> Steps:
     yield from take(window, folder / "rewound.png")
 
 
-def tour(folder: Path, user: User) -> Steps:
+def begin(user: User) -> Steps:
+    window = user.session.window
+    window.resize(WIDTH_PX, HEIGHT_PX)
+    window.context.appearance.choose_theme("light")
+    # Taking pictures slows the frames, which the strip would report.
+    window.strip.status.hide()
+    yield user.sees("Default")
+    yield lambda: traffic.GROUP_ID in user.session.cluster.groups
+    yield after(HISTORY_S)
+
+
+def show_tutorial(folder: Path, user: User) -> Steps:
+    window, cluster = user.session.window, user.session.cluster
+    yield from begin(user)
+    view = map_of(window)
+    QCursor.setPos(view.mapToGlobal(view.terms.dotted["isr"].center()))
+    show_term(view, "isr", view.terms.dotted["isr"])
+    yield from take(window, folder / "tutorial-map.png")
+    QCursor.setPos(0, 0)
+
+    with ThreadPoolExecutor() as terminal:
+        typing = terminal.submit(follow_tutorial, user.session.host.bootstrap_servers)
+        yield typing.done
+        typing.result()
+    window.show_link(Link.topic("greetings"))
+    window.context.show_page(TOPIC, "records")
+    yield after(SETTLE_S)
+    yield from take(window, folder / "tutorial-records.png")
+
+    window.show_link(Link.cluster())
+    yield after(HISTORY_S)
+    assert not (yield from user.do(call("kill", 2)))
+    yield lambda: cluster.nodes[2].fenced
+    yield from take(window, folder / "tutorial-kill.png")
+
+
+def film_failover(folder: Path, user: User) -> Steps:
+    """In real time: the healthy map, the kill, the wait for the session to expire, and the new leaders."""
+    window, cluster = user.session.window, user.session.cluster
+    yield from begin(user)
+    window.resize(*FILM_SIZE_PX)
+    window.registry["view.sidebar"].trigger()
+    yield after(SETTLE_S)
+    frames: list[tuple[float, Image.Image]] = []
+
+    def film(until: Condition) -> Steps:
+        while not until():
+            due = after(FRAME_S)
+            shot = window.grab().toImage()
+            frames.append((time.monotonic(), Image.frombytes("RGB", shot.size().toTuple(), shot.constBits(), "raw", "BGRX")))
+            yield due
+
+    yield from film(after(2))
+    user.session.gateway.do(call("kill", 2))
+    yield from film(lambda: cluster.nodes[2].fenced)
+    yield from film(after(4))
+    save_film(frames, folder / "failover.gif")
+
+
+def save_film(frames: list[tuple[float, Image.Image]], path: Path) -> None:
+    """With one palette for all frames, the file has only the pixels that change."""
+    samples = [picture for _, picture in frames[:: len(frames) // 4]]
+    sheet = Image.new("RGB", (samples[0].width * len(samples), samples[0].height))
+    for place, picture in enumerate(samples):
+        sheet.paste(picture, (place * picture.width, 0))
+    palette = sheet.quantize(method=Image.Quantize.MAXCOVERAGE)
+    first, *others = (picture.quantize(palette=palette, dither=Image.Dither.NONE) for _, picture in frames[:-1])
+    spans_ms = [round((end - start) * 1000) for (start, _), (end, _) in pairwise(frames)]
+    first.save(path, save_all=True, append_images=others, duration=spans_ms, loop=0, optimize=True)
+
+
+def show_pages(folder: Path, user: User) -> Steps:
     window, cluster = user.session.window, user.session.cluster
     context = window.context
-    window.resize(WIDTH_PX, HEIGHT_PX)
-    context.appearance.choose_theme("light")
-    yield user.sees("Default")
-    yield lambda: traffic.GROUP_ID in cluster.groups
-    yield after(HISTORY_S)
+    yield from begin(user)
     yield from take(window, folder / "window.png")
 
     topic, group = Link.topic(traffic.TOPIC), Link.group(traffic.GROUP_ID)
@@ -117,11 +192,8 @@ def tour(folder: Path, user: User) -> Steps:
 
     yield from show_requests(user, folder)
     context.show_page(CLUSTER, "main")
-    context.appearance.choose_theme("dark")
     assert not (yield from user.do(call("kill", 2)))
     yield after(HISTORY_S)
-    yield from take(window, folder / "killed-broker.png")
-    context.appearance.choose_theme("light")
     context.show_page(CLUSTER, "failover")
     yield from take(window, folder / "failover.png")
 
@@ -140,11 +212,16 @@ def tour(folder: Path, user: User) -> Steps:
 
 def main() -> None:
     os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en")
-    folder = Path(sys.argv[1]) if sys.argv[1:] else PICTURES
-    folder.mkdir(parents=True, exist_ok=True)
-    QApplication([])  # The timer that drives the tour needs one.
-    with tempfile.TemporaryDirectory() as home:
-        use_program(CLUSTER_OPTIONS, Path(home), partial(tour, folder))
+    parts = {"pages": show_pages, "tutorial": show_tutorial, "film": film_failover}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", nargs="?", type=Path, default=PICTURES)
+    parser.add_argument("--only", choices=parts)
+    given = parser.parse_args()
+    given.folder.mkdir(parents=True, exist_ok=True)
+    QApplication([])  # The timer that drives the window needs one.
+    for name in [given.only] if given.only else parts:
+        with tempfile.TemporaryDirectory() as home:
+            use_program(CLUSTER_OPTIONS, Path(home), partial(parts[name], given.folder))
 
 
 if __name__ == "__main__":

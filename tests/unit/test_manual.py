@@ -9,10 +9,12 @@ from typing import Any
 import pytest
 import typer.main
 
+from kafkalab import Lab
 from kafkalab.cli import commands
 from kafkalab.engine.cluster.commands import COMMANDS as CLUSTER_COMMANDS
 from kafkalab.scenarios.catalogue import SCENARIOS
 from kafkalab.tools.table import TOOLS, load
+from tests.support.tutorial import follow_tutorial
 
 ROOT = Path(__file__).parents[2]
 MANUAL = ROOT / "resources" / "manual"
@@ -30,7 +32,7 @@ PAGE_OF = {
     "audit.md": ("audit",),
     "scenarios.md": ("scenario",),
     "lessons.md": ("lesson", "app"),
-    "writing-lessons.md": ("lesson", "app"),
+    "writing-lessons.md": ("lesson", "app", "console-producer"),
     "troubleshooting.md": ("serve", "app"),
     "writing.md": ("import", "export"),
 }
@@ -57,6 +59,13 @@ def test_the_example_of_the_lab_runs(page: str, capsys: pytest.CaptureFixture[st
     assert printed[0].count(":") == 3 and "topic='orders', partition=0" in printed[1]
 
 
+@pytest.mark.thorough
+def test_the_commands_of_the_tutorial_read_back_what_they_wrote() -> None:
+    with Lab(brokers=3, controllers=1, port=0) as lab:
+        typed, printed = follow_tutorial(lab.bootstrap_servers)
+    assert len(typed) == 5 and sorted(printed) == sorted(line.partition(":")[2] for line in typed)
+
+
 @pytest.mark.parametrize("page", PAGE_OF)
 def test_options_that_are_named_exist(page: str) -> None:
     known = set[str]().union(*(options_of(command) for command in PAGE_OF[page]))
@@ -80,7 +89,7 @@ def test_tables_of_options_are_whole(command: str) -> None:
 
 
 def test_the_window_takes_the_options_of_serve_but_those_for_a_terminal() -> None:
-    assert options_of("app") - {"--attach", "--command-config", "--read-only", "--reset-window"} == options_of("serve") - {
+    assert options_of("app") - {"--attach", "--command-config", "--read-only", "--reset-window", "--lesson"} == options_of("serve") - {
         "--orders",
         "--trace",
         "--save-requests",
@@ -125,8 +134,8 @@ def test_links_to_sections_lead_to_a_heading() -> None:
 
 
 def test_every_picture_is_shown() -> None:
-    shown = set(re.findall(r"pictures/([\w-]+\.png)\)", README + "".join(PAGES.values())))
-    assert shown == {path.name for path in (MANUAL / "pictures").glob("*.png")}
+    shown = set(re.findall(r"pictures/([\w-]+\.\w+)\)", README + "".join(PAGES.values())))
+    assert shown == {path.name for path in (MANUAL / "pictures").glob("*.*")}
 
 
 def test_pages_lead_to_each_other() -> None:

@@ -1,0 +1,22 @@
+"""Runs the commands of the manual's tutorial as they are written there."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+from typing import Final
+
+PAGE: Final = Path(__file__).parents[2] / "resources" / "manual" / "tutorial.md"
+
+
+def follow_tutorial(bootstrap_servers: str) -> tuple[list[str], list[str]]:
+    """Returns the lines that the reader types, and those that the last command prints."""
+    page = PAGE.read_text(encoding="utf-8")
+    (typed,) = re.findall(r"```text\n(.*?)```", page, re.DOTALL)
+    printed = ""
+    for tool, arguments in re.findall(r"^kafka-([a-z-]+)\.sh (.*)", page, re.MULTILINE):
+        command = [sys.executable, "-m", "kafkalab", tool, *arguments.replace("localhost:9092", bootstrap_servers).split()]
+        printed = subprocess.run(command, input=typed, capture_output=True, text=True, check=True, timeout=120).stdout
+    return typed.splitlines(), printed.splitlines()
