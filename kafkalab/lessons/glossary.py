@@ -1,7 +1,7 @@
 """Reads Kafka's terms from the manual's pages ``glossary.md`` and ``glossary.<language>.md``, which are their only copy.
 
 A term is a heading of the third level, a paragraph, and a line with its other words and its lesson. The English heading gives the id.
-A translation has that heading in brackets after its own, and takes the lesson from the English page.
+A translation has that heading in brackets after its own.
 """
 
 from __future__ import annotations
@@ -42,19 +42,19 @@ def glossary(language: str = ENGLISH) -> Mapping[str, GlossaryTerm]:
     found = {term.id: term for term in _terms(path.read_text(encoding="utf-8-sig"))} if path is not None and path.is_file() else {}
     if language == ENGLISH:
         return found
-    return {key: found.get(key, term)._replace(lesson=term.lesson, page=term.page) for key, term in glossary().items()}
+    return {key: found.get(key, term) for key, term in glossary().items()}
 
 
 def _terms(page: str) -> Iterator[GlossaryTerm]:
     for heading, text, notes in re.findall(r"^### (.+)\n\n((?:.+\n)+)(?:\n([^#\n].*))?", page.replace("`", ""), re.MULTILINE):
         name, _, english = heading.partition(" (")
-        others = re.match(r"(?!Lesson|Manual)[^:]+: ([^·]+)", notes)
-        lesson, manual = re.search(r"Lesson: \[?([\w-]+)", notes), re.search(r"Manual: .*\((.+)\)", notes)
+        others = re.match(r"[^:]+: ([^·]+) · ", notes)
+        lesson, manual = re.search(r"\(\.\./lessons/([\w-]+)", notes), re.search(r"\(([\w-]+\.md)\)", notes)
         yield GlossaryTerm(
             id="-".join(re.findall("[a-z]+", (english or name).lower())),
             name=name,
             text=" ".join(text.split()),
-            words=(name, *(others[1].strip().split(", ") if others else ())),
+            words=(name, *(others[1].split(", ") if others else ())),
             lesson=lesson[1] if lesson else "",
             page=manual[1] if manual else "",
         )

@@ -70,7 +70,7 @@ def tr(text: str, meaning: str = "") -> str:
     """
     if isinstance(text, TermedText):
         return text
-    translated = _translated(text, meaning)
+    translated = _translated(text, meaning or (text.meaning if isinstance(text, Translatable) else ""))
     return _marked(text, translated) or translated
 
 

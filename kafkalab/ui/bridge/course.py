@@ -74,6 +74,10 @@ class Course(QObject):
         """Empty if there is no such lesson."""
         return "" if (entry := self._named(lesson_id)) is None else entry.title
 
+    def leads_to(self, lesson_id: str) -> bool:
+        """Whether a link to a lesson is worth showing. In that lesson itself, it would throw away the learner's progress."""
+        return self._named(lesson_id) not in (None, self.current)
+
     def open(self, lesson_id: str) -> None:
         """Start a lesson by its id, if there is one."""
         if (entry := self._named(lesson_id)) is not None:

@@ -35,11 +35,20 @@ class PaletteEntry:
 
 
 def _with_concepts(query: str, matches: list[PaletteEntry], entries: Sequence[PaletteEntry]) -> list[PaletteEntry]:
-    """A concept needs the query in one piece. It follows the commands and things that have it so: ``broker`` asks for a broker."""
+    """A concept needs the query in one piece. It follows the commands and things that have it so.
+
+    If the query is a whole term, only those that begin with it go first: ``broker`` asks for a broker, and ``commit`` for the concept.
+    """
     typed = " ".join(query.casefold().split())
     fits = [(max((score(typed, words) for words in one.concept if typed in words.casefold()), default=NO_MATCH), one) for one in entries]
     concepts = [one for fit, one in sorted(fits, key=lambda pair: -pair[0]) if fit != NO_MATCH]
-    whole = list(takewhile(lambda one: _is_meant(query, one) and all(word in one.title.casefold() for word in typed.split()), matches))
+    is_term = any(typed == words.casefold() for one in concepts for words in one.concept)
+
+    def goes_first(entry: PaletteEntry) -> bool:
+        title = entry.title.casefold()
+        return _is_meant(query, entry) and (title.startswith(typed) if is_term else all(word in title for word in typed.split()))
+
+    whole = list(takewhile(goes_first, matches))
     return [*whole, *concepts, *matches[len(whole) :]]
 
 

@@ -21,13 +21,13 @@ TOGETHER_MS: Final = 100.0
 """Clients that could write again within this time of each other are told as one."""
 NAMED_MAX: Final = 3
 """The notice has one line: of more parties it gives only the number."""
-_ONLY_SHOW: Final = frozenset({"why", "show", "proof", "ledger.show", "ledger.dismiss"})
+_ONLY_SHOW: Final = frozenset({"why", "show", "proof", "lesson", "ledger.show", "ledger.dismiss"})
 
 
 @dataclass(frozen=True, slots=True)
 class NoticeAction:
     """A button in a notice: ``action`` is "restart", "resume", "heal", "show" (go to the link), "why" (its causes),
-    "clients" (the table of all), or a finding's "proof" and "deed"."""
+    "clients" (the table of all), or a finding's "proof", "deed" and "lesson"."""
 
     label: str
     action: str

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 from typing import Final, Protocol
 
 from PySide6.QtCore import QObject, Qt, QUrl
 from PySide6.QtGui import QDesktopServices
+from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import warning_box
 
@@ -72,9 +75,18 @@ class Help(QObject):
         if folder is None:
             self._context.tell(tr("This copy was installed without the manual."), error=True)
             return
-        dialog = next((one for one in window.findChildren(ManualDialog) if one.isVisible()), None) or ManualDialog(window, folder)
+        if (dialog := next((one for one in window.findChildren(ManualDialog) if one.isVisible()), None)) is None:
+            dialog = ManualDialog(window, folder)
+            dialog.lesson_chosen.connect(partial(self._open_lesson, dialog))
         dialog.present()
         dialog.show_page(page)
+
+    def _open_lesson(self, manual: QWidget, lesson: str) -> None:
+        manual.close()
+        if (lessons := lessons_of(self._context)).title_of(lesson):
+            lessons.open(lesson)
+        else:
+            self._context.tell(tr("Lessons open from the window of a cluster."))
 
     def _show_about(self) -> None:
         import platform

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 from typing import Final
 
-from PySide6.QtCore import Qt, QUrl
+from PySide6.QtCore import Qt, QUrl, Signal
 from PySide6.QtGui import QDesktopServices, QImage, QTextCursor, QTextDocument, QTextFormat
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
@@ -56,6 +56,8 @@ class _Browser(QTextBrowser):
 class ManualDialog(FormDialog):
     """Shows one page at a time. Web links open in the user's browser."""
 
+    lesson_chosen = Signal(str)
+
     def __init__(self, parent: QWidget | None, folder: Path) -> None:
         super().__init__(parent, tr("KafkaLab manual"))
         self.resize(868, min(720, self.screen().availableSize().height() - 80))
@@ -86,9 +88,11 @@ class ManualDialog(FormDialog):
                 break
 
     def follow(self, link: QUrl) -> None:
-        """Open a link: pages of the manual here, all else in the browser."""
+        """Open a link: pages of the manual here, a lesson in the window, all else in the browser."""
         target = self.browser.source().resolved(link)
-        if target.isLocalFile() and target.fileName().endswith(".md"):
+        if target.isLocalFile() and Path(target.toLocalFile()).parent.name == "lessons":
+            self.lesson_chosen.emit(target.fileName().partition(".")[0])
+        elif target.isLocalFile() and target.fileName().endswith(".md"):
             self.show_page(f"{target.fileName()}#{target.fragment()}")
         else:
             QDesktopServices.openUrl(target)

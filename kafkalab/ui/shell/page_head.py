@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Final
@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLayout, QPushButton, QSizePo
 
 from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.ui.language import tr, tr_message
-from kafkalab.ui.model.findings import link_of
+from kafkalab.ui.model.findings import LESSON_OF_FINDING, link_of
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.terms import join_terms, unmarked
@@ -50,13 +50,15 @@ class Diagnosis:
 
     @classmethod
     def of_finding(cls, finding: Finding | None) -> Diagnosis | None:
-        """A finding with its advice, its deed, and the way to the requests that prove it."""
+        """A finding with its advice, its deed, the way to the requests that prove it, and its lesson."""
         if finding is None:
             return None
         link, deed = link_of(finding), None if finding.is_over else finding.deed
         actions = [] if deed is None else [NoticeAction(tr_message(deed.title), "deed", link)]
         if finding.request_ids:
             actions.append(NoticeAction(tr("Show requests"), "proof", link))
+        if lesson := LESSON_OF_FINDING.get(finding.kind):
+            actions.append(NoticeAction(tr("Open the lesson"), "lesson", link, lesson))
         tone = Tone.WARN if finding.is_warning and not finding.is_over else Tone.MUTED
         return cls(tr_message(finding.text), tr_message(finding.advice), tuple(actions), tone)
 
@@ -151,6 +153,8 @@ class DiagnosisBox(QWidget):
     def __init__(self, *, is_second: bool = False) -> None:
         super().__init__()
         self.shown: Diagnosis | None = None
+        self.leads_on: Callable[[NoticeAction], bool] = lambda action: True
+        """An action that would lead nowhere in this window gets no button."""
         self._box = QFrame()
         self._mark = label()
         self._headline = label("", "strong", selectable=True, wrap=True)
@@ -167,6 +171,7 @@ class DiagnosisBox(QWidget):
         self._second = None if is_second else DiagnosisBox(is_second=True)
         if self._second is not None:
             self._second.action_requested.connect(self.action_requested)
+            self._second.leads_on = lambda action: self.leads_on(action)
             column.addWidget(self._second)
         self.hide()
 
@@ -190,7 +195,7 @@ class DiagnosisBox(QWidget):
         self._cause.setVisible(bool(found.cause))
         if before is None or found.actions != before.actions:
             _clear(self._buttons)
-            for action in reversed(found.actions):
+            for action in filter(self.leads_on, reversed(found.actions)):
                 button = QPushButton(caption(action.label)) if action.is_command else LinkLabel(action.label)
                 button.setObjectName(action.action)
                 button.clicked.connect(partial(self._choose, action))

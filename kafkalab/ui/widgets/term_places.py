@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import cache, lru_cache
 from typing import Final, NamedTuple
 
-from PySide6.QtCore import QEvent, QLineF, QObject, QPoint, QPointF, QRect, QRectF, QSize, Qt, Signal
-from PySide6.QtGui import QCursor, QFontMetricsF, QHelpEvent, QPaintDevice, QPainter, QPen
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QBrush, QCursor, QFont, QFontMetricsF, QHelpEvent, QImage, QPaintDevice, QPainter
 from PySide6.QtWidgets import QWidget
 
 from kafkalab.ui.terms import spans_of
 from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible
 
-DOTS: Final = (1.0, 2.0)
-"""In pixels: a dot, and the gap after it."""
-BELOW_BASELINE_PX: Final = 2.5
+DOTS_APART_PX: Final = 3
+BELOW_BASELINE_PX: Final = 2
 
 
 class TermAsked(NamedTuple):
@@ -73,18 +73,19 @@ class TermPlaces(QObject):
         :param shown: what was drawn. A term that was cut off gets no line.
         :param show: how a text becomes what is drawn.
         """
-        metrics = QFontMetricsF(painter.font())
-        spare = box.width() - metrics.horizontalAdvance(shown)
-        left = box.left() + (spare if align & Qt.AlignmentFlag.AlignRight else spare / 2 if align & Qt.AlignmentFlag.AlignHCenter else 0)
-        top = box.center().y() - metrics.height() / 2
+        font = painter.font()
+        ascent, height = _heights(font)
+        left, top = box.left(), box.center().y() - height / 2
+        if share := _share_before(align):
+            left += share * (box.width() - _width(font, shown))
         for span in spans_of(text):
             before, through = show(text[: span.start]), show(text[: span.end])
-            start, end = (round(left + metrics.horizontalAdvance(part)) for part in (before, through))
-            area = QRect(start, round(top), end - start, round(metrics.height()) + 2)
+            start, end = round(left + _width(font, before)), round(left + _width(font, through))
             if shown.startswith(through) and end <= box.right() + 2:
-                self._places[area.x(), area.y()] = span.id, area
+                area = QRect(start, round(top), end - start, round(height) + 2)
+                self._places[start, round(top)] = span.id, area
                 if self.dotted.setdefault(span.id, area).intersects(area):
-                    _draw_dots(painter, start, end, round(top + metrics.ascent()) + BELOW_BASELINE_PX)
+                    painter.fillRect(start, round(top + ascent) + BELOW_BASELINE_PX, end - start, 1, _dots(painter.pen().color().rgba()))
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if not isinstance(event, QHelpEvent) or event.type() != QEvent.Type.ToolTip:
@@ -101,13 +102,30 @@ def _tip_of(widget: QWidget | None) -> str:
     return "" if widget is None else widget.toolTip() or _tip_of(widget.parentWidget())
 
 
-def _draw_dots(painter: QPainter, left: float, right: float, y: float) -> None:
-    before = painter.pen()
-    dotted = QPen(before.color(), 1.0, Qt.PenStyle.CustomDashLine, Qt.PenCapStyle.FlatCap)
-    dotted.setDashPattern(DOTS)
-    painter.setPen(dotted)
-    painter.drawLine(QLineF(QPointF(left, y), QPointF(right, y)))
-    painter.setPen(before)
+@cache
+def _share_before(align: Qt.AlignmentFlag) -> float:
+    """Of the room that a text leaves in its box."""
+    return 1.0 if align & Qt.AlignmentFlag.AlignRight else 0.5 if align & Qt.AlignmentFlag.AlignHCenter else 0.0
+
+
+@cache
+def _heights(font: QFont) -> tuple[float, float]:
+    metrics = QFontMetricsF(font)
+    return metrics.ascent(), metrics.height()
+
+
+@lru_cache(maxsize=1_024)
+def _width(font: QFont, text: str) -> float:
+    return QFontMetricsF(font).horizontalAdvance(text)
+
+
+@cache
+def _dots(rgba: int) -> QBrush:
+    """A texture: a dashed pen takes many times as long."""
+    texture = QImage(DOTS_APART_PX, 1, QImage.Format.Format_ARGB32)
+    texture.fill(0)
+    texture.setPixel(0, 0, rgba)
+    return QBrush(texture)
 
 
 class TermPainter(Painter):

@@ -6,7 +6,7 @@ import pickle
 
 import pytest
 
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.terms import as_term, join_terms, spans_of, unmarked
 
 
@@ -53,3 +53,4 @@ def test_korean_labels_have_the_terms_of_the_english() -> None:
     assert terms_in(tr("high watermark {offset}").format(offset=5)) == {"하이 워터마크": "high-watermark"}
     assert terms_in(trn("{n} partition", "{n} partitions", 12)) == {"파티션": "partition"}
     assert terms_in(tr(tr("Lag"))) == {"랙": "lag"}
+    assert terms_in(tr(translatable("lost", "records"))) == {tr("lost", "records"): "lost-record"} and not tr("lost", "records").isascii()

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from kafkalab.engine.findings.kinds import DIAGNOSES
 from kafkalab.engine.telemetry.findings import Finding, FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.lessons.catalogue import course
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group
-from kafkalab.ui.model.findings import of_client, of_group
+from kafkalab.ui.model.findings import LESSON_OF_FINDING, of_client, of_group
 
 
 def finding(kind: str, group: str = "", *, is_over: bool = False) -> Finding:
@@ -23,6 +25,11 @@ def finding(kind: str, group: str = "", *, is_over: bool = False) -> Finding:
         deed=None,
         **texts,
     )
+
+
+def test_each_kind_of_finding_has_a_lesson_that_exists() -> None:
+    assert LESSON_OF_FINDING.keys() == {one.kind for one in DIAGNOSES}
+    assert set(LESSON_OF_FINDING.values()) <= {entry.id for entry in course()}
 
 
 def test_a_finding_is_not_shown_for_a_namesake_nor_when_it_is_over() -> None:

@@ -3,23 +3,28 @@
 from __future__ import annotations
 
 import pytest
-from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtCore import QEvent, QPoint, Qt, QUrl
 from PySide6.QtGui import QCursor, QHelpEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
+from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.ui.features.findings.feature import FINDINGS
 from kafkalab.ui.features.glossary.card import TermCard, card_of
 from kafkalab.ui.features.map.tour import Tour, TourStop, spare_broker
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.lessons_focus import lessons_of
 from kafkalab.ui.shell.manual import ManualDialog
 from kafkalab.ui.shell.stage import GROUP, TOPIC, TOPICS
 from kafkalab.ui.widgets.term_places import TermPlaces
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.accessibility import obstacles
 from tests.support.window.pictures import map_of
+from tests.ui.model.test_findings import finding
 from tests.ui.window.fakes import NotingHost
 from tests.ui.window.test_main_window import MakeWindow, cluster, gateway, host, make_window, model, window
 
@@ -58,6 +63,7 @@ def test_terms_of_pictures_heads_and_facts_explain_themselves(window: MainWindow
     assert not card.isVisible()
 
 
+@pytest.mark.thorough
 def test_a_topic_that_is_named_like_a_term_is_none(window: MainWindow, cluster: samples.SampleCluster, model: ClusterModel) -> None:
     cluster.create_topic(samples.TopicSpec("tombstone", 1, 1))
     window.apply(cluster.feed(model))
@@ -95,6 +101,36 @@ def test_the_palette_finds_concepts_after_things(window: MainWindow) -> None:
     assert not card.isVisible() and manual is not None and manual.browser.source().fileName() == "authentication.md"
 
 
+def test_a_term_a_finding_and_the_manual_lead_to_lessons(window: MainWindow, model: ClusterModel) -> None:
+    lessons, started = lessons_of(window.context), []
+    lessons.start_asked.connect(lambda entry: started.append(entry.id))
+    card = rest_on(*dotted(map_of(window))["isr"])
+    assert card.link.text() == f"Lesson: {lessons.title_of('replicas')}"
+    card.link.click()
+
+    window.registry["help.glossary"].trigger()
+    manual = window.findChild(ManualDialog)
+    assert manual is not None and "High watermark" in manual.browser.toPlainText()
+    manual.follow(QUrl("../lessons/keys.ko.md"))
+
+    def link_of_finding(kind: str) -> QPushButton | None:
+        window.apply(model.apply([], {FindingsKey(): FindingsLevel(findings=(finding(kind),))}, 0, model.now_ms))
+        window.refresh()
+        QApplication.processEvents()
+        return next((one for one in window.context.content(FINDINGS).findChildren(QPushButton, "lesson") if not one.isHidden()), None)
+
+    window.show_link(Link.place(FINDINGS))
+    link = link_of_finding("tiny-batches")
+    assert link is not None
+    link.click()
+    assert started == ["replicas", "keys", "batches"]
+
+    lessons.own.clear()
+    assert link_of_finding("hot-partition") is None
+    window.show_link(Link.cluster())
+    assert rest_on(*dotted(map_of(window))["isr"]).link.isHidden()
+
+
 def start_tour(window: MainWindow) -> Tour:
     window.registry["help.tour"].trigger()
     tour = window.findChild(Tour)
@@ -102,6 +138,7 @@ def start_tour(window: MainWindow) -> Tour:
     return tour
 
 
+@pytest.mark.thorough
 def test_the_tour_shows_a_failover_and_restarts_the_broker(
     qtbot: QtBot, model: ClusterModel, make_window: MakeWindow, host: NotingHost
 ) -> None:

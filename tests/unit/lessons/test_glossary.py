@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from kafkalab.lessons.catalogue import course
 from kafkalab.lessons.glossary import glossary, glossary_page
 
 MANUAL = Path(__file__).parents[3] / "resources" / "manual"
@@ -20,7 +21,7 @@ def test_each_heading_is_a_term_in_two_sentences(language: str) -> None:
     assert [term.id for term in terms if len(re.findall(r"\.(?: |$)", term.text)) != 2] == []
 
 
-def test_a_translation_has_its_own_words_and_the_english_lesson() -> None:
+def test_a_translation_has_its_own_words() -> None:
     english, korean = glossary()["isr"], glossary("ko")["high-watermark"]
     assert english.words == ("ISR", "in sync", "in-sync replicas") and "`" not in english.text
     assert (korean.name, korean.lesson) == ("하이 워터마크", "replicas")
@@ -34,4 +35,6 @@ def test_no_word_belongs_to_two_terms() -> None:
 
 
 def test_each_term_leads_to_a_lesson_or_a_page() -> None:
-    assert [term.id for term in glossary().values() if not (term.lesson or (MANUAL / term.page).is_file())] == []
+    lessons = {entry.id for entry in course()}
+    assert [term.id for term in glossary().values() if term.lesson not in lessons and not (MANUAL / term.page).is_file()] == []
+    assert [(term.lesson, term.page) for term in glossary("ko").values()] == [(term.lesson, term.page) for term in glossary().values()]

@@ -13,7 +13,9 @@ from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.findings import link_of, standing
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.notice import NoticeAction
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
 from kafkalab.ui.shell.page_head import Diagnosis, Heading
 from kafkalab.ui.shell.requests_focus import REQUESTS, Picked, show_requests
 from kafkalab.ui.shell.stage import Page
@@ -45,10 +47,15 @@ def install(context: WindowContext) -> None:
     proven: list[tuple[str, str, str]] = []
     context.stage.page_changed.connect(proven.clear)
 
+    def leads_on(action: NoticeAction) -> bool:
+        return action.action != "lesson" or lessons_of(context).leads_to(str(action.subject))
+
     def table() -> QWidget:
         from kafkalab.ui.features.findings.view import FindingsView
 
-        return FindingsView(context)
+        view = FindingsView(context)
+        view.box.leads_on = leads_on
+        return view
 
     def heading() -> Heading:
         if context.hides_diagnoses:
@@ -82,6 +89,8 @@ def install(context: WindowContext) -> None:
     tab = context.add_tab(FINDINGS, "all", tr("Findings"), table, order=10)
     tab.has_own_notice, tab.why_not = True, context.why_hidden
     context.add_diagnosis(LinkKind.PLACE, diagnose)
+    context.stage.diagnosis.leads_on = leads_on
+    context.notice_handlers["lesson"] = lambda lesson: lessons_of(context).open(lesson)
     for name, handle in (("proof", show_proof), ("deed", partial(_do_deed, context))):
         context.notice_handlers[name] = partial(_with_finding, context, handle)
 

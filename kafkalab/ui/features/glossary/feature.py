@@ -12,6 +12,7 @@ from kafkalab.ui.features.glossary.card import REACH, WIDTH, TermLead, card_of
 from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.language import LANGUAGES, current_language, tr
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import lessons_of
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.term_places import TermAsked, TermGuide, show_term
 
@@ -34,7 +35,10 @@ def _show_card(context: WindowContext, asked: TermAsked) -> None:
 def _lead(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
     if term.page:
         return TermLead(tr("More in the manual"), partial(context.help_requested.emit, term.page))
-    return None
+    lessons = lessons_of(context)
+    if not lessons.leads_to(term.lesson):
+        return None
+    return TermLead(tr("Lesson: {title}").format(title=lessons.title_of(term.lesson)), partial(lessons.open, term.lesson))
 
 
 def _concepts(context: WindowContext) -> Iterator[PaletteEntry]:

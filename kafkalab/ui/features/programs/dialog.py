@@ -17,6 +17,7 @@ from kafkalab.ui.bridge.programs import PARTITIONS, SECTIONS, SETTINGS, ClientPr
 from kafkalab.ui.language import tr, tr_message, translatable
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage import CLIENTS
+from kafkalab.ui.terms import with_terms
 from kafkalab.ui.widgets.basic import Chooser, completer, hairline, label, set_role
 from kafkalab.ui.widgets.form import FormDialog
 
@@ -58,7 +59,7 @@ class ProgramDialog(FormDialog):
         if title:
             form.addRow(label(tr(title), "strong"))
         for setting in settings:
-            name, value = tr(setting.label) if setting.label else setting.name, values.get(setting.name, setting.default)
+            name, value = tr(setting.label) if setting.label else with_terms(setting.name), values.get(setting.name, setting.default)
             field: QLineEdit | Chooser
             if setting.choices:
                 field = Chooser(name)

@@ -17,10 +17,10 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_count, format_ms
-from kafkalab.ui.theme.painter import Painter
 from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING, FONT_CAPITALS_PX, FONT_SECONDARY_PX, RADIUS_CARD
 from kafkalab.ui.widgets.painting import RIGHT, colour, draw_text, line_rect, pen, rounded, text_width
+from kafkalab.ui.widgets.term_places import TermPainter, TermPlaces
 
 HEIGHT: Final = 88
 GAP: Final = 10
@@ -71,6 +71,7 @@ class Gauges(QWidget):
         self._context = context
         self._gauges: list[Gauge] = []
         self._is_alive = False
+        self._terms = TermPlaces(self)
         self.setFixedHeight(HEIGHT)
         self.setAccessibleName(tr("The last 15 seconds, from librdkafka's statistics"))
         self.setToolTip(visible_lines(self.accessibleName()))
@@ -82,7 +83,8 @@ class Gauges(QWidget):
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
-        with Painter(self) as painter:
+        self._terms.clear()
+        with TermPainter(self, self._terms) as painter:
             for place, gauge in enumerate(self._gauges):
                 step = (self.width() - 2 * DOCK_PADDING + GAP) // len(self._gauges)
                 self._paint(painter, gauge, QRectF(DOCK_PADDING + place * step, 0, step - GAP, HEIGHT))
