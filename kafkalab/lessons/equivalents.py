@@ -7,24 +7,32 @@ from collections.abc import Sequence
 from kafkalab.engine.client import tool_lines
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import COMMANDS
+from kafkalab.engine.common.texts import one_line
+from kafkalab.lessons.client_code import client_code
 from kafkalab.lessons.orders import CommandOrder, LessonOrder
 from kafkalab.lessons.readings import Situation
 
 
 def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[str, str]:
-    """The command lines and the Python code. Both are empty if an order is to a client, for which there are many ways."""
+    """The command lines and the Python code. An order that is no plain use of a tool is also given as it is typed."""
+    tools, python = [], []
     try:
-        calls = [(order.call(situation), order.text(situation)) for order in orders if isinstance(order, CommandOrder)]
+        for order in orders:
+            if not isinstance(order, CommandOrder):
+                continue
+            call, comment = order.call(situation), f"# KafkaLab's order: {one_line(order.text(situation))}"
+            if call.name in COMMANDS:
+                tools += [tool_lines.command_line(words, situation.now.snapshot.bootstrap_servers) for words in _tools(call)] or [comment]
+                python.append(call.python)
+            else:
+                code = client_code(call, situation.now)
+                # A step may ask for the state of KafkaLab's own program, which a tool does not change.
+                tools += [code.tools] if call.name == "write" and code.tools else [comment, code.tools]
+                python.append(code.python or comment)
     except ValueError:
         # An order needs a value that an earlier one has yet to bring about.
         return "", ""
-    if any(call.name not in COMMANDS for call, _ in calls):
-        return "", ""
-    address = situation.now.snapshot.bootstrap_servers
-    lines = []
-    for call, text in calls:
-        lines += [tool_lines.command_line(words, address) for words in _tools(call)] or [f"# KafkaLab's order: {text}"]
-    return "\n".join(lines), "\n".join(call.python for call, _ in calls)
+    return "\n".join(filter(None, tools)), "\n".join(python)
 
 
 def _tools(call: Call) -> list[list[str]]:

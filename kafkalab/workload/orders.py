@@ -60,7 +60,7 @@ class ClientOrders:
         singly: bool = False,
     ) -> None:
         """Write records with acks=all and idempotence. With ``singly`` each is a batch of its own."""
-        draft = _draft(None if tombstone else value, key, headers)
+        draft = draft_of(None if tombstone else value, key, headers)
         timestamp_ms = int((time.time() - seconds_ago) * 1000) if seconds_ago else None
         records = replace(draft, partition=partition, timestamp_ms=timestamp_ms).records()
         access, codec = self._roster.access(), Codec[compression.upper()]
@@ -194,7 +194,7 @@ def check_client_order(order: Call) -> None:
             case "write":
                 if values["count"] < 1 or values["rate"] < 0:
                     raise ValueError(translatable("Give a count of at least 1, and a rate that is not negative."))
-                next(_draft(values["value"], values["key"], values["headers"]).records())
+                next(draft_of(values["value"], values["key"], values["headers"]).records())
             case "start_producer" | "start_consumer":
                 kind: Kind = "producer" if order.name == "start_producer" else "consumer"
                 _with_settings(ProgramSpec(values["name"], kind, values["topic"]), values["settings"])
@@ -204,7 +204,9 @@ def check_client_order(order: Call) -> None:
         raise ValueError(*e.args) from None
 
 
-def _draft(value: str | None, key: str | None, headers: Settings | None) -> Draft:
+def draft_of(value: str | None, key: str | None, headers: Settings | None) -> Draft:
+    """The records of a ``write`` order."""
+
     def typed(text: object) -> Typed | None:
         return None if text is None else Typed(str(text))
 

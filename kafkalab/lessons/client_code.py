@@ -1,0 +1,130 @@
+"""What an order for clients does, as a command of Kafka's tools and as Python code with confluent-kafka."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from itertools import islice
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.client.tool_lines import command_line
+from kafkalab.engine.cluster.command import Call
+from kafkalab.lessons.facts import Facts
+from kafkalab.workload.orders import draft_of
+from kafkalab.workload.programs.settings import SETTINGS
+from kafkalab.workload.programs.spec import ProgramSpec
+
+LISTED_MAX: Final = 5
+"""Of more records, the first one is repeated."""
+ENDLESS_COUNT: Final = 1_000
+_ALWAYS_SHOWN: Final = ("client.id", "group.id", "auto.offset.reset", "partitioner", "enable.idempotence")
+"""librdkafka's defaults of these differ from a program's."""
+_JAVA_NAMES: Final = {
+    "fetch.wait.max.ms": "fetch.max.wait.ms",
+    "max.in.flight": "max.in.flight.requests.per.connection",
+    "socket.timeout.ms": "request.timeout.ms",
+}
+_NOT_IN_TOOLS: Final = frozenset(
+    {"keys", "partition", "partitioner", "sticky.partitioning.linger.ms", "queued.max.messages.kbytes", "partition.assignment.strategy"}
+)
+
+
+class ClientCode(NamedTuple):
+    """Each is empty where there is no short equivalent."""
+
+    tools: str = ""
+    python: str = ""
+
+
+def client_code(call: Call, facts: Facts) -> ClientCode:
+    """The equivalents of an order.
+
+    :raises ValueError: for an invalid value of a setting.
+    """
+    values, address = call.values, facts.snapshot.bootstrap_servers
+    if call.name == "write":
+        return _write(values, address)
+    if call.name in ("start_producer", "start_consumer"):
+        spec = ProgramSpec(values["name"], "producer" if call.name == "start_producer" else "consumer", values["topic"])
+    elif (status := facts.programs.get(values["name"])) is not None:
+        spec = replace(status.spec, topic=values.get("topic") or status.spec.topic)
+    else:
+        return ClientCode()
+    if call.name == "crash_program":
+        return ClientCode("# End the tool with kill -9, or with taskkill /f on Windows.", "import os\n\nos._exit(1)")
+    if call.name in ("stop_program", "remove_program"):
+        return ClientCode("# End the tool with Ctrl+C.", "producer.flush()" if spec.kind == "producer" else "consumer.close()")
+    changes = {name: value for name, value in (values.get("settings") or {}).items() if name in SETTINGS[spec.kind]}
+    spec = replace(spec, values={name: value for name, value in {**spec.values, **changes}.items() if value is not None})
+    if spec.number("transaction_records") if spec.kind == "producer" else spec.text("copy_to"):
+        return ClientCode()
+    settings = {name: value for name, value in spec.client_settings().items() if name in (*_ALWAYS_SHOWN, *spec.values)}
+    addresses = ",".join(address.split(",")[: spec.number("bootstrap_addresses") or None])
+    code = (_producer if spec.kind == "producer" else _consumer)(spec, settings, addresses)
+    return code._replace(tools="") if _NOT_IN_TOOLS & changes.keys() else code
+
+
+def _opening(client: str, address: str, settings: Mapping[str, str]) -> list[str]:
+    pairs = [f"    {name!r}: {value!r}," for name, value in {"bootstrap.servers": address, **settings}.items()]
+    return [f"from confluent_kafka import {client}", "", f"{client.lower()} = {client}({{", *pairs, "})"]
+
+
+def _properties(settings: Mapping[str, str]) -> list[str]:
+    """The options of a tool, with the names of Java's client."""
+    named = {_JAVA_NAMES.get(name, name): value for name, value in settings.items() if name not in _NOT_IN_TOOLS}
+    if (kbytes := named.pop("queue.buffering.max.kbytes", None)) is not None:
+        named["buffer.memory"] = str(int(kbytes) * 1024)
+    return [word for name, value in named.items() for word in ("--command-property", f"{name}={value}")]
+
+
+def _producer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> ClientCode:
+    count, size, rate, keys, partition = map(spec.number, ("count", "value_bytes", "rate", "keys", "partition"))
+    count = count or ENDLESS_COUNT
+    numbers = ["--num-records", str(count), "--record-size", str(size), "--throughput", str(rate)]
+    key = "" if not keys else ", key=str(number)" if keys < 0 else f", key=str(number % {keys})"
+    loop = [
+        f"for number in range({count}):",
+        f"    producer.produce({spec.topic!r}, '.' * {size}{key}{'' if partition < 0 else f', partition={partition}'})",
+        f"    time.sleep(1 / {rate})",
+        "    producer.poll(0)",
+        "producer.flush()",
+    ]
+    tool = command_line(["kafka-producer-perf-test", "--topic", spec.topic, *numbers, *_properties(settings)], address)
+    return ClientCode(tool, "\n".join(["import time", *_opening("Producer", address, settings), *loop]))
+
+
+def _consumer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> ClientCode:
+    count, commits = spec.number("count"), spec.text("enable.auto.commit") == "false"
+    loop = [
+        f"consumer.subscribe([{spec.topic!r}])",
+        f"for _ in range({count}):" if count else "while True:",
+        "    record = consumer.poll()",
+        "    print(record.error() or record.value())",
+        *(["    consumer.commit(asynchronous=False)"] if commits else []),
+        *(["consumer.close()"] if count else []),
+    ]
+    # The tool commits only automatically.
+    properties = _properties({name: value for name, value in settings.items() if name != "enable.auto.commit"})
+    words = ["kafka-console-consumer", "--topic", spec.topic, *(["--max-messages", str(count)] if count else []), *properties]
+    return ClientCode(command_line(words, address), "\n".join([*_opening("Consumer", address, settings), *loop]))
+
+
+def _write(values: Mapping[str, Any], address: str) -> ClientCode:
+    count, topic, partition = values["count"], values["topic"], values["partition"]
+    draft = draft_of(None if values["tombstone"] else values["value"], values["key"], values["headers"])
+    records = list(islice(draft.records(), count if count <= LISTED_MAX else 1))
+    lines = []
+    for record in records:
+        named = {"key": record.key, "headers": list(record.headers) or None, "partition": partition}
+        options = "".join(f", {name}={value!r}" for name, value in named.items() if value is not None)
+        lines.append(f"producer.produce({topic!r}, {record.value!r}{options})")
+    if count > LISTED_MAX:
+        lines = [f"for _ in range({count}):", f"    {lines[0]}"]
+    python = "\n".join([*_opening("Producer", address, {"partitioner": "murmur2_random"}), *lines, "producer.flush()"])
+    if partition is not None or values["headers"] or values["tombstone"]:
+        return ClientCode("", python)
+    has_key = values["key"] is not None
+    words = ["kafka-console-producer", "--topic", topic]
+    words += ["--reader-property", "parse.key=true", "--reader-property", "key.separator=:"] if has_key else []
+    typed = b":".join(part for part in (records[0].key, records[0].value) if part is not None).decode(errors="replace")
+    return ClientCode(f"# Type {count} {'line' if count == 1 else 'lines'} such as {typed!r}.\n{command_line(words, address)}", python)
