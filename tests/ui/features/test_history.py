@@ -26,8 +26,11 @@ from kafkalab.ui.features.history import stepper
 from kafkalab.ui.features.history.steps import recorded_scenario
 from kafkalab.ui.model.ledger import Scope
 from kafkalab.ui.model.states import NodeState
-from kafkalab.ui.shell.stage import TOPIC
+from kafkalab.ui.shell.lessons_focus import LEARN
+from kafkalab.ui.shell.stage import CLUSTER, GROUP, TOPIC
 from tests.support.window.accessibility import obstacles
+from tests.support.window.rewinding import hand_fed_window
+from tests.ui.window.fakes import NotingHost
 
 pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.expects_warnings]
 
@@ -103,3 +106,25 @@ def test_the_file_of_a_violated_promise_says_so(qtbot: QtBot, recordings: Record
     play(scenario, SimStage(scenario.setup, record=path))
     panel = _read(qtbot, recordings.show(path, open_recording(path))).scenario_panel
     assert panel.stepper.is_at_end and panel.rows[-1].words.text() == "The promise was violated: pigs can fly"
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("scenario_id", [one.id for one in catalogue.SCENARIOS])
+def test_a_card_opens_its_scenario_and_each_step_has_its_page(
+    qtbot: QtBot, recordings: Recordings, tmp_path: Path, scenario_id: str
+) -> None:
+    with hand_fed_window(NotingHost(), tmp_path) as home:
+        recordings.offer(home.context)
+        home.context.show_page(LEARN, "history")
+        tile = home.context.content(LEARN, "history").tiles[scenario_id]
+        tile.click()
+        assert not tile.isEnabled()
+        qtbot.waitUntil(tile.isEnabled, timeout=WAIT_MS)
+    (opened,) = recordings.windows
+    window, panel = _read(qtbot, opened).window, opened.scenario_panel
+    for index, step in enumerate(recorded_scenario(window.history.recording).steps):
+        assert panel.stepper.index == index
+        assert window.stage.current == (GROUP if step.sight.group else TOPIC if step.sight.topic else CLUSTER)
+        assert not step.sight.topic or window.context.topic == step.sight.topic
+        window.registry["scenario.next"].trigger()
+    assert panel.rows[-1].words.text() == "The promise held."

@@ -20,7 +20,6 @@ from kafkalab.ui.widgets.basic import announce, label, set_role
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
 from kafkalab.ui.widgets.tiles import WrappingButton
 
-WIDTH_MIN, WIDTH_MAX = 320, 380
 PADDING: Final = 16
 MARK_WIDTH: Final = 14
 
@@ -90,8 +89,6 @@ class ScenarioPanel(QWidget):
     def _lay_out(self) -> None:
         scenario, registry = self._recorded.scenario, self._context.registry
         set_background(self, "panel")
-        self.setMinimumWidth(WIDTH_MIN)
-        self.setMaximumWidth(WIDTH_MAX)
         self.setAccessibleName(tr("Scenario"))
         promise = label(tr_message(scenario.outcome), wrap=True)
         promise.setMinimumWidth(1)

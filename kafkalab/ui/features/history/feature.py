@@ -1,0 +1,21 @@
+"""Adds the tab History to the place Learn."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.lessons_focus import LEARN
+
+
+def install(context: WindowContext) -> None:
+    """The window of a recording has no such place."""
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.history.shelf import ScenarioShelf
+
+        return ScenarioShelf(context)
+
+    if context.has_cluster:
+        context.add_tab(LEARN, "history", tr("History", "of Kafka"), build, order=30, help_page="scenarios.md#in-the-window")

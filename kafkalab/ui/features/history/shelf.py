@@ -1,0 +1,51 @@
+"""The scenarios as cards. A click plays one, and opens its recording."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import cast
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.scenarios.catalogue import SCENARIOS
+from kafkalab.scenarios.scenario import Scenario
+from kafkalab.ui.bridge.scenario_recording import recording_of
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import scroll_area, vbox
+from kafkalab.ui.widgets.tiles import Tile, TileSections
+
+
+class ScenarioShelf(QWidget):
+    """A card is off while its scenario is being played."""
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self.tiles = {one.id: self._tile(one) for one in SCENARIOS}
+        text = tr(
+            "Failures that shaped Kafka. Each is played on a simulated cluster, and opens in a window where you go through its steps."
+        )
+        vbox(scroll_area(TileSections([("", list(self.tiles.values()))], label(text, "muted", wrap=True))), on=self, margins=0)
+
+    def _tile(self, scenario: Scenario) -> Tile:
+        tile = Tile(tr_message(scenario.title), tr_message(scenario.outcome), f"{scenario.id} · {scenario.source}")
+        tile.clicked.connect(lambda: self._play(scenario.id))
+        return tile
+
+    def _play(self, scenario_id: str) -> None:
+        context, tile = self._context, self.tiles[scenario_id]
+        show = cast("Callable[..., object]", context.services["recordings.show"])
+        failed = tr("Scenario {name} could not be played: {reason}")
+        tile.setEnabled(False)
+        context.jobs.start(
+            partial(recording_of, scenario_id),
+            text=tr("Playing scenario {name}").format(name=scenario_id),
+            owner=self,
+            on_result=partial(show, Path(scenario_id)),
+            on_error=lambda error: context.tell(failed.format(name=scenario_id, reason=tr_message(str(error))), error=True),
+            on_end=partial(tile.setEnabled, True),
+        )
