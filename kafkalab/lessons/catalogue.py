@@ -77,11 +77,12 @@ class LessonEntry:
 
 
 def course(language: str = "en") -> list[LessonEntry]:
-    """KafkaLab's lessons in the order of the course, then its mysteries."""
+    """KafkaLab's lessons in the order of the course, then its mysteries, the shortest first."""
     resources = resources_dir()
     found = {} if resources is None else {entry.id: entry for entry in lessons_in(resources / "lessons", language)}
     lessons = [replace(found[one], part=part) for part, ids in COURSE.items() for one in ids if one in found]
-    return [*lessons, *(replace(entry, part=MYSTERIES) for entry in found.values() if entry.is_mystery)]
+    mysteries = sorted((entry for entry in found.values() if entry.is_mystery), key=lambda entry: entry.minutes)
+    return [*lessons, *(replace(entry, part=MYSTERIES) for entry in mysteries)]
 
 
 def lessons_in(folder: Path, language: str = "en") -> list[LessonEntry]:

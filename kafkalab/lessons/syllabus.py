@@ -13,6 +13,6 @@ COURSE: Final[Mapping[str, tuple[str, ...]]] = {
     "failure": ("replicas", "failover", "lose-a-record", "write-twice", "exactly-once"),
     "controllers": ("start-order", "quorum"),
 }
-"""The lessons of each part, in order. The mysteries follow by their names."""
+"""The lessons of each part, in order."""
 COURSE_IDS: Final = tuple(lesson_id for ids in COURSE.values() for lesson_id in ids)
 MINUTES_DEFAULT: Final = 5

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Final
 
@@ -12,6 +13,13 @@ from kafkalab.workload.programs.program import ProgramState
 from kafkalab.workload.programs.report import ProgramReport
 from kafkalab.workload.programs.settings import SETTINGS
 
+
+def _busiest(report: ProgramReport) -> Value:
+    """The percentage of its last records in the partition that has most of them."""
+    counts = Counter(record.partition for record in report.recent)
+    return round(100 * max(counts.values()) / counts.total()) if counts else None
+
+
 _FIGURES: Final[Mapping[str, Callable[[ProgramReport], Value]]] = {
     "done": lambda report: report.done,
     "failed": lambda report: report.failed,
@@ -20,6 +28,7 @@ _FIGURES: Final[Mapping[str, Callable[[ProgramReport], Value]]] = {
     "batches": lambda report: report.all_batches,
     "batch-records": lambda report: report.all_batched_records / report.all_batches if report.all_batches else None,
     "partitions": lambda report: len(report.partitions),
+    "busiest": _busiest,
     "uncommitted": lambda report: report.uncommitted,
 }
 _SETTINGS: Final = ("topic", *SETTINGS["producer"], *SETTINGS["consumer"])

@@ -32,6 +32,26 @@ def partitions(facts: Facts, topic: str) -> Value:
     return None if (found := facts.snapshot.topics.get(topic)) is None else len(found.partitions)
 
 
+@quantity("topic-id", "TOPIC")
+def topic_id(facts: Facts, topic: str) -> Value:
+    """The id, which tells a topic from a later one of the same name."""
+    return None if (found := facts.snapshot.topics.get(topic)) is None else found.topic_id
+
+
+@quantity("under-replicated", "PLACE")
+def under_replicated(facts: Facts, place: str) -> Value:
+    """How many partitions have a replica that is not in sync."""
+    found = partitions_at(facts, place)
+    return sum(len(one.isr) < len(one.replicas) for one in found) if found else None
+
+
+@quantity("leader-share", "NODE TOPIC")
+def leader_share(facts: Facts, node_id: int, topic: str) -> Value:
+    """The percentage of a topic's partitions that a broker leads."""
+    found = partitions_at(facts, topic)
+    return round(100 * sum(one.leader == node_id for one in found) / len(found)) if found else None
+
+
 def _check_setting(_topic: str, name: str) -> None:
     if name not in TOPIC_CONFIGS:
         raise unknown_word(name, TOPIC_CONFIGS)

@@ -1,0 +1,66 @@
+"""A mystery is solved by any real mend, and by nothing else. Each case plays it on a cluster, with other orders than its own."""
+
+from __future__ import annotations
+
+import re
+import threading
+from pathlib import Path
+
+import pytest
+
+from kafkalab.lessons.catalogue import find_lesson
+from kafkalab.lessons.check import prove
+from kafkalab.lessons.reader import read_lesson
+from kafkalab.lessons.stage import own_stage
+from kafkalab.scenarios.stage import Violated
+
+pytestmark = [pytest.mark.thorough, pytest.mark.expects_warnings]
+
+
+def play(folder: Path, name: str, *, before: str = "", mend: str = "") -> None:
+    """Orders are separated by semicolons. The check fails if the mystery is solved before its mend, or not after it."""
+
+    def orders(own: re.Match[str]) -> str:
+        lines = [f"{key}: {order}" for key, text in (("prepare", before), ("do", mend)) for order in text.split("; ") if order]
+        return "\n".join(lines if mend else [*lines, own[0]])
+
+    path = folder / "changed.md"
+    text = find_lesson(f"mystery-{name}").path.read_text(encoding="utf-8")
+    path.write_text(re.sub(r"^do: .*", orders, text, count=1, flags=re.MULTILINE), encoding="utf-8")
+    lesson = read_lesson(path)
+    with own_stage(lesson.options) as stage:
+        prove(lesson, stage, lambda view: None, threading.Event())
+
+
+@pytest.mark.parametrize(
+    ("name", "useless", "mend"),
+    [
+        (
+            "nothing",
+            "write orders again count=200",
+            "stop-program reports; reset-offsets reports orders to=earliest; start-program reports",
+        ),
+        ("half", "add-partitions orders 4", "change-program billing group.id=billing"),
+        ("late", "change-program shop linger.ms=0", "change-program kitchen fetch.wait.max.ms=200"),
+        ("vanishing", "alter-topic payments retention.ms=-1", "alter-topic payments retention.bytes=5000000000"),
+        ("busy", "restart 1", "wait under-replicated orders = 0; elect-leaders"),
+        ("lag", "add-partitions orders 4", "change-program billing-1 work_ms=5; change-program billing-2 work_ms=5"),
+        ("refused", "change-program shop acks=1 enable.idempotence=false", "add-broker; reassign orders 0 1,2,4"),
+        ("standstill", "stop-program billing; start-program billing", "start-producer importer payments transaction_records=1 count=1"),
+    ],
+)
+def test_a_useless_attempt_does_not_solve_it_and_another_mend_does(tmp_path: Path, name: str, useless: str, mend: str) -> None:
+    play(tmp_path, name, before=useless, mend=mend)
+
+
+@pytest.mark.parametrize(
+    ("name", "cheat"),
+    [
+        ("vanishing", "delete-topic payments; create-topic payments 1 1"),
+        ("standstill", "empty-topic payments"),
+        ("refused", "restart 3"),
+    ],
+)
+def test_a_cheat_is_unexpected(tmp_path: Path, name: str, cheat: str) -> None:
+    with pytest.raises(Violated, match="an unexpected state holds"):
+        play(tmp_path, name, before=cheat)
