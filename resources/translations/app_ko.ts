@@ -21,6 +21,13 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/app/lesson_window.py</name>
+    <message>
+      <source>A lesson's cluster has no sample traffic.</source>
+      <translation>레슨의 클러스터에는 샘플 트래픽이 없습니다.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/app/own_session.py</name>
     <message>
       <source>Start the cluster</source>
@@ -56,6 +63,10 @@
     <message>
       <source>reading… {percent} %</source>
       <translation>읽는 중… {percent} %</translation>
+    </message>
+    <message>
+      <source>goes to {time} when that is read</source>
+      <translation>읽기가 끝나면 {time} 시점으로 이동</translation>
     </message>
     <message>
       <source>The recording is damaged, and is shown up to {time}.</source>

@@ -883,6 +883,10 @@
       <translation>{topic} 토픽이 없습니다.</translation>
     </message>
     <message>
+      <source>{topic} has 1 partition, and Kafka can only add more.</source>
+      <translation>{topic} 토픽의 파티션은 1개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
+    </message>
+    <message>
       <source>{topic} has {count} partitions, and Kafka can only add more.</source>
       <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
     </message>
@@ -1796,6 +1800,10 @@
   <context>
     <name>kafkalab/engine/cluster/lab.py</name>
     <message>
+      <source>record must name a file, such as run.kafkalab, not the folder {path!r}.</source>
+      <translation>record에는 폴더 {path!r} 대신 run.kafkalab 같은 파일을 지정하세요.</translation>
+    </message>
+    <message>
       <source>Give kafka_version as text, such as "3.9": as a number, 3.10 is the same as 3.1.</source>
       <translation>kafka_version은 "3.9"처럼 문자열로 지정하세요. 숫자로는 3.10이 3.1과 같습니다.</translation>
     </message>
@@ -1920,6 +1928,10 @@
     <message>
       <source>{percent:g} % lost</source>
       <translation>{percent:g} % 유실</translation>
+    </message>
+    <message>
+      <source>1 byte/s</source>
+      <translation>1 바이트/초</translation>
     </message>
     <message>
       <source>{rate:g} bytes/s</source>
@@ -4499,6 +4511,10 @@
     <message>
       <source>failed: {title}</source>
       <translation>실패: {title}</translation>
+    </message>
+    <message>
+      <source>scenario {name} has ended</source>
+      <translation>시나리오 {name} 종료</translation>
     </message>
   </context>
   <context>

@@ -15,6 +15,10 @@
       <source>There are no findings.</source>
       <translation>진단 결과가 없습니다.</translation>
     </message>
+    <message>
+      <source>Findings</source>
+      <translation>진단 결과</translation>
+    </message>
     <message numerus="yes">
       <source>{n} warnings</source>
       <translation>
@@ -26,10 +30,6 @@
       <translation>
         <numerusform>힌트 {n}개</numerusform>
       </translation>
-    </message>
-    <message>
-      <source>Findings</source>
-      <translation>진단 결과</translation>
     </message>
     <message>
       <source>{count} over</source>

@@ -350,9 +350,11 @@
       <source>Consumer groups appear here with their state, assignment and lag. There are none yet: connect a consumer, or start the sample traffic.</source>
       <translation>컨슈머 그룹의 상태, 할당, 랙이 여기에 표시됩니다. 아직 그룹이 없습니다. 컨슈머를 연결하거나 샘플 트래픽을 시작하세요.</translation>
     </message>
-    <message>
-      <source>Lag, last two minutes · now {lag} records · {span}</source>
-      <translation>최근 2분의 랙 · 현재 레코드 {lag}개 · {span}</translation>
+    <message numerus="yes">
+      <source>Lag, last two minutes · now {n} records · {span}</source>
+      <translation>
+        <numerusform>최근 2분의 랙 · 현재 레코드 {n}개 · {span}</numerusform>
+      </translation>
     </message>
   </context>
   <context>
@@ -437,10 +439,6 @@
     <message>
       <source>Asking the cluster…</source>
       <translation>클러스터에 조회 중…</translation>
-    </message>
-    <message>
-      <source>Choose new offsets for {group}. A preview comes first.</source>
-      <translation>{group} 그룹의 새 오프셋을 선택하세요. 먼저 미리 보기가 표시됩니다.</translation>
     </message>
     <message>
       <source>Select a group first.</source>

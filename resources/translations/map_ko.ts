@@ -65,6 +65,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
       <source>writes</source>
       <translation>쓰기</translation>
     </message>
@@ -295,9 +299,29 @@
       <source>Metadata</source>
       <translation>메타데이터</translation>
     </message>
+    <message>
+      <source>The tour kills a broker, so it runs only on a cluster of your own.</source>
+      <translation>둘러보기는 브로커를 강제 종료하므로 내 클러스터에서만 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>The tour is under way.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>One minute on this cluster: the map, a failover, and how to connect</source>
+      <translation>이 클러스터에서 1분 동안 지도, 장애 조치, 연결 방법을 살펴봅니다</translation>
+    </message>
+    <message>
+      <source>Take the tour</source>
+      <translation>둘러보기 시작</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/map/offers.py</name>
+    <message>
+      <source>Take the tour</source>
+      <translation>둘러보기 시작</translation>
+    </message>
     <message>
       <source>Connect your client</source>
       <translation>내 클라이언트 연결</translation>
@@ -453,6 +477,121 @@
     <message>
       <source>last error: {last_error}</source>
       <translation>마지막 오류: {last_error}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/map/tour.py</name>
+    <message>
+      <source>Tour</source>
+      <translation>둘러보기</translation>
+    </message>
+    <message>
+      <source>Leave the tour</source>
+      <translation>둘러보기 나가기</translation>
+    </message>
+    <message>
+      <source>Tour · {number} of {total}</source>
+      <translation>둘러보기 · {number}/{total}</translation>
+    </message>
+    <message>
+      <source>Finish</source>
+      <translation>마침</translation>
+    </message>
+    <message>
+      <source>Next</source>
+      <translation>다음</translation>
+    </message>
+    <message>
+      <source>The hexagons are the controllers. They hold none of your records: they watch the brokers, and decide which of them leads each partition. The outlined one is active, and any others are ready to take over.</source>
+      <translation>육각형은 컨트롤러입니다. 레코드는 저장하지 않고, 브로커를 감시하며 각 파티션의 리더를 정합니다. 테두리가 진한 것이 활성 컨트롤러이고 나머지는 이어받을 준비를 하고 있습니다.</translation>
+    </message>
+    <message>
+      <source>What is on the map</source>
+      <translation>지도에 보이는 것</translation>
+    </message>
+    <message>
+      <source>Each row is a partition, and each band the time in which one broker led it. In a gap the partition had no leader, and its clients had to wait. Next restarts the broker.</source>
+      <translation>각 행은 파티션이고, 각 띠는 한 브로커가 리더였던 기간입니다. 띠가 끊긴 동안에는 리더가 없어 클라이언트가 기다려야 했습니다. 다음을 누르면 브로커를 재시작합니다.</translation>
+    </message>
+    <message>
+      <source>See the failover</source>
+      <translation>장애 조치 살펴보기</translation>
+    </message>
+    <message>
+      <source>Below the brokers are the clients, with a line for each connection. Yours appears there too: any Kafka client can connect to {address}.
+
+Words with a dotted line explain themselves when the pointer rests on them, and Learn has the lessons.</source>
+      <translation>브로커 아래에는 클라이언트가 있고 연결마다 선이 그려집니다. 어떤 Kafka 클라이언트든 {address}에 연결하면 여기에 나타납니다.
+
+점선이 있는 단어에 포인터를 올리면 설명이 나오며, 레슨은 학습에 있습니다.</translation>
+    </message>
+    <message>
+      <source>The broker is starting again, and will copy what it has missed.</source>
+      <translation>브로커가 다시 시작하는 중이며, 놓친 레코드를 복제할 것입니다.</translation>
+    </message>
+    <message>
+      <source>Connect your client</source>
+      <translation>내 클라이언트 연결</translation>
+    </message>
+    <message>
+      <source>Connect a client…</source>
+      <translation>클라이언트 연결…</translation>
+    </message>
+    <message>
+      <source>The cards are the brokers, which store the records. Each chip is one replica of a partition: ★ is its leader, which takes the writes, and ● is a copy that is in sync.</source>
+      <translation>카드는 레코드를 저장하는 브로커입니다. 칩 하나가 파티션의 복제본 하나이며, ★은 쓰기를 받는 리더, ●은 동기화된 사본입니다.</translation>
+    </message>
+    <message>
+      <source>Brokers and replicas</source>
+      <translation>브로커와 복제본</translation>
+    </message>
+    <message>
+      <source>Start sample traffic</source>
+      <translation>샘플 트래픽 시작</translation>
+    </message>
+    <message>
+      <source>There is no topic yet.</source>
+      <translation>아직 토픽이 없습니다.</translation>
+    </message>
+    <message>
+      <source>A failover needs a healthy cluster with a topic and a broker to spare. This one is not so now, and is left alone.</source>
+      <translation>장애 조치를 보려면 토픽과 여분의 브로커가 있는 정상 클러스터가 필요합니다. 지금은 그렇지 않으므로 클러스터를 그대로 둡니다.</translation>
+    </message>
+    <message>
+      <source>Kill a broker</source>
+      <translation>브로커 강제 종료</translation>
+    </message>
+    <message>
+      <source>Kill {node}, as a crash would, and watch the stars on its card. The tour restarts it afterwards.</source>
+      <translation>비정상 종료처럼 {node}을(를) 강제 종료하고 그 카드의 별을 지켜보세요. 둘러보기가 나중에 재시작합니다.</translation>
+    </message>
+    <message>
+      <source>Kill {node}</source>
+      <translation>{node} 강제 종료</translation>
+    </message>
+    <message>
+      <source>No heartbeat came, so the controller gave up on {node}. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>
+      <translation>하트비트가 오지 않아 컨트롤러가 {node}을(를) 제외했습니다. 별은 동기화되어 있던 복제본으로 옮겨졌고, 클라이언트는 스스로 따라갑니다.</translation>
+    </message>
+    <message>
+      <source>The stars have moved</source>
+      <translation>별이 옮겨졌습니다</translation>
+    </message>
+    <message>
+      <source>The partitions that it led can be neither read nor written. The controller does not know yet: it waits for a heartbeat.</source>
+      <translation>이 브로커가 리더였던 파티션은 읽을 수도 쓸 수도 없습니다. 컨트롤러는 아직 이를 모르고 하트비트를 기다립니다.</translation>
+    </message>
+    <message>
+      <source>It gives up in about {seconds} s ({setting}).</source>
+      <translation>약 {seconds}초 뒤에 기다리기를 멈춥니다({setting}).</translation>
+    </message>
+    <message>
+      <source>It gives up after {setting}.</source>
+      <translation>{setting}만큼 지나면 기다리기를 멈춥니다.</translation>
+    </message>
+    <message>
+      <source>The broker is dead</source>
+      <translation>브로커가 죽었습니다</translation>
     </message>
   </context>
 </TS>

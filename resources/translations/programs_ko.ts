@@ -56,6 +56,10 @@
       <translation>이미 있는 그룹입니다. 이 프로그램이 기존 멤버의 파티션을 가져가고 오프셋을 옮깁니다.</translation>
     </message>
     <message>
+      <source>The program writes its copies to the cluster at {address}.</source>
+      <translation>프로그램이 {address}의 클러스터에 복사본을 씁니다.</translation>
+    </message>
+    <message>
       <source>The program writes generated records to the cluster at {address}.</source>
       <translation>이 프로그램은 생성한 레코드를 {address} 클러스터에 씁니다.</translation>
     </message>
@@ -206,6 +210,10 @@
     <message>
       <source>writes {topics}</source>
       <translation>{topics} 쓰기</translation>
+    </message>
+    <message>
+      <source>copies {topics} to {topic}</source>
+      <translation>{topics} → {topic} 복사</translation>
     </message>
     <message>
       <source>reads {topics} for {group}</source>

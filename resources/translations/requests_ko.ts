@@ -311,7 +311,7 @@
     </message>
     <message>
       <source>Columns</source>
-      <translation>열</translation>
+      <translation>둘러보기가 진행 중입니다.</translation>
     </message>
   </context>
   <context>

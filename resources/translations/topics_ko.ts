@@ -203,10 +203,6 @@
         <numerusform>레코드 {n}개</numerusform>
       </translation>
     </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
     <message numerus="yes">
       <source>{n} partitions have no leader: writes to them wait.</source>
       <translation>
@@ -508,9 +504,11 @@
       <source>Total partitions</source>
       <translation>전체 파티션 수</translation>
     </message>
-    <message>
-      <source>{topic} has {count} partitions, and Kafka can only add more.</source>
-      <translation>{topic} 토픽의 파티션은 {count}개이며, Kafka에서는 늘릴 수만 있습니다.</translation>
+    <message numerus="yes">
+      <source>{topic} has {n} partitions, and Kafka can only add more.</source>
+      <translation>
+        <numerusform>{topic} 토픽의 파티션은 {n}개이며, Kafka에서는 늘릴 수만 있습니다.</numerusform>
+      </translation>
     </message>
     <message>
       <source>{old} → {new} partitions. About {percent} % of the keys go to another partition from now on.</source>
@@ -811,10 +809,6 @@
     <message>
       <source>broker {id}</source>
       <translation>브로커 {id}</translation>
-    </message>
-    <message>
-      <source>records</source>
-      <translation>레코드</translation>
     </message>
     <message numerus="yes">
       <source>{n} segments</source>

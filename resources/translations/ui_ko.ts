@@ -114,10 +114,6 @@
   <context>
     <name>kafkalab/ui/bridge/programs.py</name>
     <message>
-      <source>There can be at most {count} programs. Remove some first.</source>
-      <translation>프로그램은 최대 {count}개까지 가능합니다. 먼저 일부를 제거하세요.</translation>
-    </message>
-    <message>
       <source>The cluster is not running.</source>
       <translation>클러스터가 실행 중이 아닙니다.</translation>
     </message>
@@ -729,10 +725,6 @@
       <translation>쓰기</translation>
     </message>
     <message>
-      <source>records</source>
-      <translation>레코드</translation>
-    </message>
-    <message>
       <source>internal</source>
       <translation>내부</translation>
     </message>
@@ -897,10 +889,6 @@
       <translation>리더 자격(ELR)</translation>
     </message>
     <message>
-      <source>not in sync, but with every committed record: they may lead if the ISR is empty</source>
-      <translation>동기화되지 않았지만 커밋된 레코드를 모두 보유: ISR이 비면 리더가 될 수 있음</translation>
-    </message>
-    <message>
       <source>last known leader</source>
       <translation>마지막으로 알려진 리더</translation>
     </message>
@@ -1047,10 +1035,6 @@
       <translation>프로듀서 에포크</translation>
     </message>
     <message>
-      <source>Producers with an earlier epoch are fenced</source>
-      <translation>이전 에포크의 프로듀서는 펜싱됩니다</translation>
-    </message>
-    <message>
       <source>coordinator</source>
       <translation>코디네이터</translation>
     </message>
@@ -1081,10 +1065,6 @@
     <message>
       <source>last stable offset</source>
       <translation>마지막 안정 오프셋</translation>
-    </message>
-    <message>
-      <source>READ_COMMITTED consumers read up to it</source>
-      <translation>READ_COMMITTED 컨슈머는 여기까지 읽습니다</translation>
     </message>
     <message>
       <source>No coordinator knows its transaction. Find it with kafka-transactions find-hanging, and end it with abort.</source>
@@ -3666,6 +3646,10 @@
       <source>{time} is not in the recording.</source>
       <translation>{time} 시점은 녹화에 없습니다.</translation>
     </message>
+    <message>
+      <source>Diagnoses are hidden in a mystery. Its panel shows them when you ask.</source>
+      <translation>미스터리에서는 진단을 숨깁니다. 패널에서 요청하면 볼 수 있습니다.</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/shell/context_menus.py</name>
@@ -3826,6 +3810,10 @@
     <message>
       <source>This copy was installed without the manual.</source>
       <translation>설명서 없이 설치되었습니다.</translation>
+    </message>
+    <message>
+      <source>Lessons open from the window of a cluster.</source>
+      <translation>레슨은 클러스터 창에서 열 수 있습니다.</translation>
     </message>
     <message>
       <source>Cluster</source>
@@ -4175,6 +4163,10 @@
     <message>
       <source>Show requests</source>
       <translation>요청 보기</translation>
+    </message>
+    <message>
+      <source>Open the lesson</source>
+      <translation>레슨 열기</translation>
     </message>
     <message>
       <source>More actions</source>
@@ -4653,6 +4645,10 @@
       <source>Command palette</source>
       <translation>명령 팔레트</translation>
     </message>
+    <message>
+      <source>Diagnoses are hidden</source>
+      <translation>진단 숨김</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/shell/window_actions.py</name>
@@ -4735,6 +4731,14 @@
   </context>
   <context>
     <name>kafkalab/ui/theme/formats.py</name>
+    <message>
+      <source>1 record/s</source>
+      <translation>1 레코드/s</translation>
+    </message>
+    <message>
+      <source>records</source>
+      <translation>레코드</translation>
+    </message>
     <message>
       <source>{seconds} s</source>
       <translation>{seconds}초</translation>
@@ -5015,7 +5019,7 @@
     </message>
     <message>
       <source>Columns</source>
-      <translation>열</translation>
+      <translation>둘러보기가 진행 중입니다.</translation>
     </message>
     <message>
       <source>Sort ascending</source>

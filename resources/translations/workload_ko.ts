@@ -2,6 +2,129 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/workload/orders.py</name>
+    <message>
+      <source>Could not write to {topic}: {reason}</source>
+      <translation>{topic} 토픽에 쓰지 못했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>Write to {topic}</source>
+      <translation>{topic} 토픽에 쓰기</translation>
+    </message>
+    <message>
+      <source>Write records</source>
+      <translation>레코드 쓰기</translation>
+    </message>
+    <message>
+      <source>Key, value and headers may have the generators of Generate records.</source>
+      <translation>키, 값, 헤더에 레코드 생성의 생성기를 쓸 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Add the producer {name}</source>
+      <translation>프로듀서 {name} 추가</translation>
+    </message>
+    <message>
+      <source>Add producer</source>
+      <translation>프로듀서 추가</translation>
+    </message>
+    <message>
+      <source>A program of this name is replaced.</source>
+      <translation>이름이 같은 프로그램은 교체됩니다.</translation>
+    </message>
+    <message>
+      <source>Add the consumer {name}</source>
+      <translation>컨슈머 {name} 추가</translation>
+    </message>
+    <message>
+      <source>Add consumer</source>
+      <translation>컨슈머 추가</translation>
+    </message>
+    <message>
+      <source>Change the settings of {name}</source>
+      <translation>{name} 설정 변경</translation>
+    </message>
+    <message>
+      <source>Program settings</source>
+      <translation>프로그램 설정</translation>
+    </message>
+    <message>
+      <source>The program stops in order, and starts with the new values.</source>
+      <translation>프로그램을 정상적으로 중지한 뒤 새 값으로 시작합니다.</translation>
+    </message>
+    <message>
+      <source>Start {name}</source>
+      <translation>{name} 시작</translation>
+    </message>
+    <message>
+      <source>Start program</source>
+      <translation>프로그램 시작</translation>
+    </message>
+    <message>
+      <source>A running program goes on.</source>
+      <translation>실행 중인 프로그램은 계속 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>Stop {name}</source>
+      <translation>{name} 중지</translation>
+    </message>
+    <message>
+      <source>Stop program</source>
+      <translation>프로그램 중지</translation>
+    </message>
+    <message>
+      <source>A producer sends what it has buffered; a consumer commits and leaves its group</source>
+      <translation>프로듀서는 버퍼의 레코드를 전송하고, 컨슈머는 커밋한 뒤 그룹을 떠납니다</translation>
+    </message>
+    <message>
+      <source>Crash {name}</source>
+      <translation>{name} 강제 종료</translation>
+    </message>
+    <message>
+      <source>Crash program</source>
+      <translation>프로그램 강제 종료</translation>
+    </message>
+    <message>
+      <source>Kills the process: buffered records are lost, and the group is not told</source>
+      <translation>프로세스를 강제 종료합니다. 버퍼의 레코드는 유실되고 그룹에는 알리지 않습니다</translation>
+    </message>
+    <message>
+      <source>Remove {name}</source>
+      <translation>{name} 제거</translation>
+    </message>
+    <message>
+      <source>Remove program</source>
+      <translation>프로그램 제거</translation>
+    </message>
+    <message>
+      <source>A running program stops in order.</source>
+      <translation>실행 중인 프로그램은 정상적으로 중지됩니다.</translation>
+    </message>
+    <message>
+      <source>There is no program {name}.</source>
+      <translation>{name} 프로그램이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The program {name} has failed: {reason}</source>
+      <translation>{name} 프로그램이 실패했습니다: {reason}</translation>
+    </message>
+    <message>
+      <source>The program {name} does not respond.</source>
+      <translation>{name} 프로그램이 응답하지 않습니다.</translation>
+    </message>
+    <message>
+      <source>Give a count of at least 1, and a rate that is not negative.</source>
+      <translation>count는 1 이상, rate는 0 이상으로 지정하세요.</translation>
+    </message>
+    <message>
+      <source>A program has no setting {name}. Did you mean {nearest}?</source>
+      <translation>프로그램에는 {name} 설정이 없습니다. {nearest} 설정을 찾으셨나요?</translation>
+    </message>
+    <message>
+      <source>{setting}: {problem}</source>
+      <translation>{setting}: {problem}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/workload/programs/presets.py</name>
     <message>
       <source>Keys choose partitions</source>
@@ -55,7 +178,30 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/workload/programs/roster.py</name>
+    <message>
+      <source>There can be at most {count} programs. Remove some first.</source>
+      <translation>프로그램은 최대 {count}개까지 가능합니다. 먼저 일부를 제거하세요.</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/workload/programs/settings.py</name>
+    <message>
+      <source>The program stops in order after this many records. With 0, it goes on.</source>
+      <translation>이 개수만큼 처리하면 프로그램이 정상적으로 중지됩니다. 0이면 계속 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>Records per start</source>
+      <translation>시작당 레코드</translation>
+    </message>
+    <message>
+      <source>How many addresses bootstrap.servers has, beginning with that of the first broker. With 0, it has all.</source>
+      <translation>bootstrap.servers에 넣을 주소의 수이며, 첫 번째 브로커부터 셉니다. 0이면 모두 넣습니다.</translation>
+    </message>
+    <message>
+      <source>Bootstrap addresses</source>
+      <translation>부트스트랩 주소 수</translation>
+    </message>
     <message>
       <source>While the buffer is full, the program waits.</source>
       <translation>버퍼가 가득 찬 동안에는 프로그램이 기다립니다.</translation>
@@ -73,8 +219,8 @@
       <translation>값 크기(바이트)</translation>
     </message>
     <message>
-      <source>The keys are used in turn. With 0, records have no key.</source>
-      <translation>키를 차례로 사용합니다. 0이면 레코드에 키가 없습니다.</translation>
+      <source>The keys are used in turn. With 0, records have no key; with -1, each has its number as its key.</source>
+      <translation>키를 차례대로 사용합니다. 0이면 레코드에 키가 없고, -1이면 레코드의 번호가 키가 됩니다.</translation>
     </message>
     <message>
       <source>Different keys</source>
@@ -113,6 +259,10 @@
       <translation>아직 확인되지 않은 레코드의 버퍼(KiB)입니다. Java의 buffer.memory에 해당합니다.</translation>
     </message>
     <message>
+      <source>A record fails if it finds no room in the buffer within this time. The program imitates this setting of Java.</source>
+      <translation>이 시간 안에 버퍼에서 빈자리를 찾지 못한 레코드는 실패합니다. Java의 설정을 프로그램이 흉내 낸 것입니다.</translation>
+    </message>
+    <message>
       <source>A write waits for all in-sync replicas, for the leader alone (1), or for nothing (0).</source>
       <translation>쓰기는 동기화된 모든 복제본(all) 또는 리더만(1) 기다리거나, 기다리지 않습니다(0).</translation>
     </message>
@@ -133,8 +283,36 @@
       <translation>이 시간 안에 확인되지 않은 레코드는 실패합니다.</translation>
     </message>
     <message>
+      <source>A request without a response is given up after this time. Java calls it request.timeout.ms.</source>
+      <translation>이 시간 동안 응답이 없는 요청은 포기합니다. Java에서는 request.timeout.ms입니다.</translation>
+    </message>
+    <message>
+      <source>With 0, there are no transactions. The program's name is its transactional.id.</source>
+      <translation>0이면 트랜잭션을 쓰지 않습니다. 프로그램의 이름이 transactional.id입니다.</translation>
+    </message>
+    <message>
+      <source>Records per transaction</source>
+      <translation>트랜잭션당 레코드</translation>
+    </message>
+    <message>
+      <source>With never, the first transaction stays open, also when the program stops.</source>
+      <translation>never이면 프로그램이 중지되어도 첫 트랜잭션이 열린 채로 남습니다.</translation>
+    </message>
+    <message>
+      <source>End of a transaction</source>
+      <translation>트랜잭션 종료 방식</translation>
+    </message>
+    <message>
+      <source>The coordinator aborts a transaction that is open for longer.</source>
+      <translation>이보다 오래 열려 있는 트랜잭션은 코디네이터가 중단합니다.</translation>
+    </message>
+    <message>
       <source>Consumers with the same group id share the partitions.</source>
       <translation>그룹 ID가 같은 컨슈머끼리 파티션을 나눕니다.</translation>
+    </message>
+    <message>
+      <source>Makes the member static: it keeps its partitions over a restart within the session timeout. May be empty.</source>
+      <translation>정적 멤버가 됩니다. 세션이 만료되기 전에 재시작하면 파티션을 유지합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
       <source>With classic a member assigns the partitions; with consumer the coordinator does (KIP-848).</source>
@@ -169,6 +347,14 @@
       <translation>read_committed는 중단된 트랜잭션을 건너뛰고 진행 중인 트랜잭션을 기다립니다.</translation>
     </message>
     <message>
+      <source>A poll returns at most this many of the fetched records. The program imitates this setting of Java.</source>
+      <translation>poll 한 번은 페치한 레코드를 최대 이 개수만큼 반환합니다. Java의 설정을 프로그램이 흉내 낸 것입니다.</translation>
+    </message>
+    <message>
+      <source>A member that does not poll for this long leaves its group.</source>
+      <translation>이 시간 동안 poll을 호출하지 않은 멤버는 그룹에서 나갑니다.</translation>
+    </message>
+    <message>
       <source>The broker holds back its response until it has this many bytes.</source>
       <translation>브로커는 이 바이트 수가 모일 때까지 응답을 미룹니다.</translation>
     </message>
@@ -189,16 +375,40 @@
       <translation>처리를 기다리는 데이터가 이 크기(KiB)에 이르면 페치를 멈춥니다.</translation>
     </message>
     <message>
-      <source>With false, the program commits each time it has handled the records of a poll.</source>
-      <translation>false이면 poll로 받은 레코드를 처리할 때마다 프로그램이 커밋합니다.</translation>
+      <source>With false, the program commits records when it has handled them.</source>
+      <translation>false이면 프로그램이 레코드를 처리한 뒤 직접 커밋합니다.</translation>
     </message>
     <message>
       <source>After a crash, the records since the last commit are read again.</source>
       <translation>강제 종료되면 마지막 커밋 이후의 레코드를 다시 읽습니다.</translation>
     </message>
     <message>
+      <source>The program commits after this many records, and when it gives up partitions. With 0, after each poll.</source>
+      <translation>이 개수만큼 처리했을 때와 파티션을 내놓을 때 커밋합니다. 0이면 poll마다 커밋합니다.</translation>
+    </message>
+    <message>
+      <source>Records per commit</source>
+      <translation>커밋당 레코드</translation>
+    </message>
+    <message>
       <source>Where reading begins if the group has no valid offset.</source>
       <translation>그룹에 유효한 오프셋이 없을 때 읽기 시작하는 위치입니다.</translation>
+    </message>
+    <message>
+      <source>Each record is written to this topic before its offset is committed: at least once. May be empty.</source>
+      <translation>오프셋을 커밋하기 전에 각 레코드를 이 토픽에 씁니다(최소 한 번). 비워 둘 수 있습니다.</translation>
+    </message>
+    <message>
+      <source>Copy to topic</source>
+      <translation>복사할 토픽</translation>
+    </message>
+    <message>
+      <source>Copies and offsets are committed in one transaction: exactly once. The program's name is its transactional.id.</source>
+      <translation>복사본과 오프셋을 한 트랜잭션으로 커밋합니다(정확히 한 번). 프로그램의 이름이 transactional.id입니다.</translation>
+    </message>
+    <message>
+      <source>Copy in transactions</source>
+      <translation>트랜잭션으로 복사</translation>
     </message>
     <message>
       <source>Records</source>
@@ -215,6 +425,14 @@
     <message>
       <source>Delivery</source>
       <translation>전달</translation>
+    </message>
+    <message>
+      <source>Connections</source>
+      <translation>연결</translation>
+    </message>
+    <message>
+      <source>Transactions</source>
+      <translation>트랜잭션</translation>
     </message>
     <message>
       <source>Group</source>
@@ -256,8 +474,20 @@
       <translation>멱등성에는 {condition} 조건이 필요합니다. 이 값을 바꾸거나 enable.idempotence를 false로 설정하세요.</translation>
     </message>
     <message>
+      <source>Transactions need {condition}.</source>
+      <translation>트랜잭션에는 {condition} 설정이 필요합니다.</translation>
+    </message>
+    <message>
       <source>Not even one value fits. Enlarge the buffer, or make the values smaller.</source>
       <translation>값 하나도 들어가지 않습니다. 버퍼를 늘리거나 값을 줄이세요.</translation>
+    </message>
+    <message>
+      <source>The program would copy its own copies. Choose another topic.</source>
+      <translation>프로그램이 자기 복사본을 다시 복사하게 됩니다. 다른 토픽을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>Choose false: an offset must not be committed before its copy is written.</source>
+      <translation>false를 선택하세요. 복사본을 쓰기 전에 오프셋이 커밋되면 안 됩니다.</translation>
     </message>
     <message>
       <source>Enter a value below {setting}, which is {value}.</source>

@@ -1,0 +1,317 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/learn/equivalents.py</name>
+    <message>
+      <source>Kafka's tools</source>
+      <translation>Kafka 도구</translation>
+    </message>
+    <message>
+      <source>Copy</source>
+      <translation>복사</translation>
+    </message>
+    <message>
+      <source>Code</source>
+      <translation>코드</translation>
+    </message>
+    <message>
+      <source>This step has no such form. See the other one.</source>
+      <translation>이 단계에는 이 형태의 예가 없습니다. 다른 쪽을 보세요.</translation>
+    </message>
+    <message>
+      <source>This step has nothing to run.</source>
+      <translation>이 단계에는 실행할 것이 없습니다.</translation>
+    </message>
+    <message>
+      <source>✓ copied</source>
+      <translation>✓ 복사됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/feature.py</name>
+    <message>
+      <source>lessons: {progress}</source>
+      <translation>레슨: {progress}</translation>
+    </message>
+    <message>
+      <source>mysteries: {progress}</source>
+      <translation>미스터리: {progress}</translation>
+    </message>
+    <message>
+      <source>Learn</source>
+      <comment>the place of the lessons</comment>
+      <translation>학습</translation>
+    </message>
+    <message>
+      <source>Lessons</source>
+      <translation>레슨</translation>
+    </message>
+    <message>
+      <source>Mysteries</source>
+      <translation>미스터리</translation>
+    </message>
+    <message>
+      <source>From a folder</source>
+      <translation>폴더의 레슨</translation>
+    </message>
+    <message>
+      <source>Open a folder of lessons…</source>
+      <translation>레슨 폴더 열기…</translation>
+    </message>
+    <message>
+      <source>Lists the lessons that a teacher, or you, have written</source>
+      <translation>선생님이나 내가 작성한 레슨을 보여 줍니다</translation>
+    </message>
+    <message>
+      <source>{done} of {total}</source>
+      <translation>{done}/{total}</translation>
+    </message>
+    <message>
+      <source>Mystery: {title}</source>
+      <translation>미스터리: {title}</translation>
+    </message>
+    <message>
+      <source>mystery</source>
+      <translation>미스터리</translation>
+    </message>
+    <message>
+      <source>Lesson: {title}</source>
+      <translation>레슨: {title}</translation>
+    </message>
+    <message>
+      <source>lesson</source>
+      <translation>레슨</translation>
+    </message>
+    <message>
+      <source>Open a folder of lessons</source>
+      <translation>레슨 폴더 열기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/guide.py</name>
+    <message>
+      <source>Go to the lesson's panel</source>
+      <translation>레슨 패널로 이동</translation>
+    </message>
+    <message>
+      <source>Next step</source>
+      <translation>다음 단계</translation>
+    </message>
+    <message>
+      <source>Hint</source>
+      <translation>힌트</translation>
+    </message>
+    <message>
+      <source>Another hint</source>
+      <translation>다음 힌트</translation>
+    </message>
+    <message>
+      <source>Do it for me</source>
+      <translation>대신 해 주기</translation>
+    </message>
+    <message>
+      <source>Show the page of this step</source>
+      <translation>이 단계의 페이지 보기</translation>
+    </message>
+    <message>
+      <source>Replay slowly</source>
+      <translation>느리게 다시 보기</translation>
+    </message>
+    <message>
+      <source>Show the diagnoses</source>
+      <translation>진단 보기</translation>
+    </message>
+    <message>
+      <source>Go on</source>
+      <translation>계속</translation>
+    </message>
+    <message>
+      <source>The same with Kafka's tools</source>
+      <translation>같은 작업을 하는 Kafka 도구 명령</translation>
+    </message>
+    <message>
+      <source>Start again</source>
+      <translation>다시 시작</translation>
+    </message>
+    <message>
+      <source>On a new cluster</source>
+      <translation>새 클러스터에서 시작합니다</translation>
+    </message>
+    <message>
+      <source>Next mystery</source>
+      <translation>다음 미스터리</translation>
+    </message>
+    <message>
+      <source>Next lesson</source>
+      <translation>다음 레슨</translation>
+    </message>
+    <message>
+      <source>This is the last one.</source>
+      <translation>이것이 마지막입니다.</translation>
+    </message>
+    <message>
+      <source>Back to my cluster</source>
+      <translation>내 클러스터로 돌아가기</translation>
+    </message>
+    <message>
+      <source>Ends the lesson, and removes its cluster</source>
+      <translation>레슨을 끝내고 그 클러스터를 제거합니다</translation>
+    </message>
+    <message>
+      <source>Mystery</source>
+      <translation>미스터리</translation>
+    </message>
+    <message>
+      <source>Lesson</source>
+      <translation>레슨</translation>
+    </message>
+    <message>
+      <source>The present step does not offer this.</source>
+      <translation>현재 단계에서는 쓸 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Choose an answer first.</source>
+      <translation>먼저 답을 고르세요.</translation>
+    </message>
+    <message>
+      <source>Answer</source>
+      <comment>a button</comment>
+      <translation>답 제출</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/panel.py</name>
+    <message>
+      <source>Lesson</source>
+      <translation>레슨</translation>
+    </message>
+    <message>
+      <source>Steps of the lesson</source>
+      <translation>레슨의 단계</translation>
+    </message>
+    <message>
+      <source>Show the page of this step</source>
+      <translation>이 단계의 페이지 보기</translation>
+    </message>
+    <message>
+      <source>You have finished.</source>
+      <translation>모두 마쳤습니다.</translation>
+    </message>
+    <message>
+      <source>Something unexpected has happened.</source>
+      <translation>예상하지 못한 일이 일어났습니다.</translation>
+    </message>
+    <message>
+      <source>Setting this step up…</source>
+      <translation>이 단계를 준비하는 중…</translation>
+    </message>
+    <message>
+      <source>Setting up the lesson's cluster…</source>
+      <translation>레슨의 클러스터를 준비하는 중…</translation>
+    </message>
+    <message>
+      <source>Working…</source>
+      <translation>실행 중…</translation>
+    </message>
+    <message>
+      <source>{step}: done</source>
+      <translation>{step}: 완료</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/pointer.py</name>
+    <message>
+      <source>Select {name} in the table</source>
+      <translation>표에서 {name} 선택</translation>
+    </message>
+    <message>
+      <source>Sidebar</source>
+      <translation>사이드바</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/shelves.py</name>
+    <message>
+      <source>Mystery {number}</source>
+      <translation>미스터리 {number}</translation>
+    </message>
+    <message>
+      <source>Lesson {number}</source>
+      <translation>레슨 {number}</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} minutes</source>
+      <translation>
+        <numerusform>{n}분</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>Correct the file, then click here.</source>
+      <translation>파일을 고친 다음 여기를 클릭하세요.</translation>
+    </message>
+    <message>
+      <source>done</source>
+      <translation>완료</translation>
+    </message>
+    <message>
+      <source>A cluster has a hidden fault, and its users complain. Find the cause with the window, and mend it.</source>
+      <translation>클러스터에 숨은 장애가 있어 사용자들이 불편을 겪고 있습니다. 창에서 원인을 찾아 고치세요.</translation>
+    </message>
+    <message>
+      <source>Each lesson starts a small cluster of its own. Yours keeps running, with its programs.</source>
+      <translation>레슨마다 작은 클러스터를 따로 시작합니다. 내 클러스터와 프로그램은 계속 실행됩니다.</translation>
+    </message>
+    <message>
+      <source>Start “{title}”</source>
+      <translation>“{title}” 시작</translation>
+    </message>
+    <message>
+      <source>How to write a lesson</source>
+      <translation>레슨 작성 방법</translation>
+    </message>
+    <message>
+      <source>A lesson is a Markdown file, from which no code runs. Open a folder with those of your teacher, or your own.</source>
+      <translation>레슨은 Markdown 파일이며 코드를 실행하지 않습니다. 선생님이나 내가 작성한 레슨이 있는 폴더를 여세요.</translation>
+    </message>
+    <message>
+      <source>No lesson was found in {folder}.</source>
+      <translation>{folder} 폴더에서 레슨을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+      <source>Read again</source>
+      <translation>다시 읽기</translation>
+    </message>
+    <message>
+      <source>Close the folder</source>
+      <translation>폴더 닫기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/learn/step_card.py</name>
+    <message>
+      <source>Waiting {what}</source>
+      <translation>기다리는 중: {what}</translation>
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>any moment now</source>
+      <translation>곧 끝납니다</translation>
+    </message>
+    <message>
+      <source>This run went differently from what the lesson expects.</source>
+      <translation>이번 실행은 레슨의 예상과 다르게 진행되었습니다.</translation>
+    </message>
+    <message>
+      <source>You were right.</source>
+      <translation>정답입니다.</translation>
+    </message>
+    <message>
+      <source>The right answer is another one.</source>
+      <translation>정답은 다른 것입니다.</translation>
+    </message>
+  </context>
+</TS>

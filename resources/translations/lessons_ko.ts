@@ -1,0 +1,244 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/lessons/catalogue.py</name>
+    <message>
+      <source>Records</source>
+      <translation>레코드</translation>
+    </message>
+    <message>
+      <source>Producers</source>
+      <translation>프로듀서</translation>
+    </message>
+    <message>
+      <source>Consumers</source>
+      <translation>컨슈머</translation>
+    </message>
+    <message>
+      <source>Storage</source>
+      <translation>저장</translation>
+    </message>
+    <message>
+      <source>Failure</source>
+      <comment>part of the course</comment>
+      <translation>장애</translation>
+    </message>
+    <message>
+      <source>Controllers</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>Mysteries</source>
+      <translation>미스터리</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/conditions.py</name>
+    <message>
+      <source>Write a condition as QUANTITY SIGN VALUE, with spaces around the sign. The signs are: {signs}</source>
+      <translation>조건은 QUANTITY SIGN VALUE 형식으로 쓰고, 기호 앞뒤에 공백을 넣으세요. 사용할 수 있는 기호: {signs}</translation>
+    </message>
+    <message>
+      <source>Write a remembered value in braces: {name}</source>
+      <translation>기억해 둔 값은 중괄호 안에 쓰세요: {name}</translation>
+    </message>
+    <message>
+      <source>'{word}' is not a number.</source>
+      <translation>숫자가 아닙니다: '{word}'</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/errors.py</name>
+    <message>
+      <source>'{word}' is not known here. The nearest valid word is '{nearest}'.</source>
+      <translation>여기서는 쓸 수 없는 단어입니다: '{word}'. 가장 비슷한 단어는 '{nearest}'입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/orders.py</name>
+    <message>
+      <source>Write this as: {usage}</source>
+      <translation>다음 형식으로 쓰세요: {usage}</translation>
+    </message>
+    <message>
+      <source>'{name}' is a word of the vocabulary. Choose another name.</source>
+      <translation>'{name}' 이름은 어휘에 이미 있습니다. 다른 이름을 고르세요.</translation>
+    </message>
+    <message>
+      <source>'{word}' is not a number of seconds up to {most}.</source>
+      <translation>'{word}' 값은 {most} 이하의 초 단위 숫자가 아닙니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/outline.py</name>
+    <message>
+      <source>A lesson has one title with #, and then a heading with ## for each step.</source>
+      <translation>레슨에는 # 제목이 하나 있고, 그 뒤에 단계마다 ## 제목이 옵니다.</translation>
+    </message>
+    <message>
+      <source>This block is not closed by a line with ```.</source>
+      <translation>이 블록을 닫는 ``` 줄이 없습니다.</translation>
+    </message>
+    <message>
+      <source>A lesson begins with its title: # Title</source>
+      <translation>레슨은 제목으로 시작합니다: # 제목</translation>
+    </message>
+    <message>
+      <source>There is no such file.</source>
+      <translation>그런 파일이 없습니다.</translation>
+    </message>
+    <message>
+      <source>The file cannot be read: {reason}.</source>
+      <translation>파일을 읽을 수 없습니다: {reason}.</translation>
+    </message>
+    <message>
+      <source>A lesson can have at most {size} KiB.</source>
+      <translation>레슨의 크기는 최대 {size} KiB입니다.</translation>
+    </message>
+    <message>
+      <source>This line is neither UTF-8 nor UTF-16. Save the file as UTF-8.</source>
+      <translation>이 줄은 UTF-8도 UTF-16도 아닙니다. 파일을 UTF-8로 저장하세요.</translation>
+    </message>
+    <message>
+      <source>A line can have at most {count} characters.</source>
+      <translation>한 줄은 최대 {count}자입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/play.py</name>
+    <message>
+      <source>This did not happen within {seconds:g} s: {condition}</source>
+      <translation>{seconds:g}초 안에 일어나지 않았습니다: {condition}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/quantities/table.py</name>
+    <message>
+      <source>Write this as: {usage}</source>
+      <translation>다음 형식으로 쓰세요: {usage}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/reader.py</name>
+    <message>
+      <source>A lesson needs a step: ## Title</source>
+      <translation>레슨에는 단계가 있어야 합니다: ## 제목</translation>
+    </message>
+    <message>
+      <source>Another step has the id '{id}'.</source>
+      <translation>다른 단계가 '{id}' ID를 쓰고 있습니다.</translation>
+    </message>
+    <message>
+      <source>A translation needs the lesson's steps in their order: {ids}</source>
+      <translation>번역에는 레슨의 단계가 같은 순서로 있어야 합니다: {ids}</translation>
+    </message>
+    <message>
+      <source>A translation has only words, and no blocks.</source>
+      <translation>번역에는 글만 쓰고, 블록은 넣지 않습니다.</translation>
+    </message>
+    <message>
+      <source>The lesson has {wanted} of '{what}' here, and the translation has {found}.</source>
+      <translation>여기에 '{what}' 항목이 레슨에는 {wanted}개, 번역에는 {found}개 있습니다.</translation>
+    </message>
+    <message>
+      <source>The lesson marks another choice as the right one.</source>
+      <translation>레슨에는 다른 보기가 정답으로 표시되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>Enter a whole number from {low} to {high}.</source>
+      <translation>{low}부터 {high}까지의 정수를 입력하세요.</translation>
+    </message>
+    <message>
+      <source>Write this as: {usage}</source>
+      <translation>다음 형식으로 쓰세요: {usage}</translation>
+    </message>
+    <message>
+      <source>'{key}:' is given twice.</source>
+      <translation>'{key}:' 항목이 두 번 있습니다.</translation>
+    </message>
+    <message>
+      <source>'{key}:' also needs '{other}:'.</source>
+      <translation>'{key}:' 항목에는 '{other}:' 항목도 필요합니다.</translation>
+    </message>
+    <message>
+      <source>'{key}:' does not go with '{other}:'.</source>
+      <translation>'{key}:' 항목은 '{other}:' 항목과 함께 쓸 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Write 'Question:', then two or more choices with '- [ ]', and the right one with '- [x]'.</source>
+      <translation>'Question:' 다음에 '- [ ]' 보기를 둘 이상 쓰고, 정답은 '- [x]'로 표시하세요.</translation>
+    </message>
+    <message>
+      <source>Each 'unexpected:' needs one paragraph that begins with 'Unexpected:'.</source>
+      <translation>'unexpected:' 항목마다 'Unexpected:'로 시작하는 문단이 하나씩 필요합니다.</translation>
+    </message>
+    <message>
+      <source>'{key}:' belongs into a step.</source>
+      <translation>'{key}:' 항목은 단계 안에 써야 합니다.</translation>
+    </message>
+    <message>
+      <source>'{key}:' belongs before the first step.</source>
+      <translation>'{key}:' 항목은 첫 단계 앞에 써야 합니다.</translation>
+    </message>
+    <message>
+      <source>A heading needs words, and cannot have readings: it is shown before its step.</source>
+      <translation>제목에는 글이 있어야 하며, 측정값은 넣을 수 없습니다. 제목은 단계가 시작되기 전에 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>A link leads to term:ID or lesson:ID. Write any other address as text.</source>
+      <translation>링크는 term:ID 또는 lesson:ID로 연결됩니다. 다른 주소는 글로 쓰세요.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/readings.py</name>
+    <message>
+      <source>A closing quotation mark is missing.</source>
+      <translation>닫는 따옴표가 없습니다.</translation>
+    </message>
+    <message>
+      <source>A quantity is missing, such as: leader orders-0</source>
+      <translation>측정 항목이 없습니다. 예: leader orders-0</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/run.py</name>
+    <message>
+      <source>KafkaLab has failed in this lesson. Its log has the details.</source>
+      <translation>이 레슨에서 KafkaLab에 오류가 생겼습니다. 자세한 내용은 로그에 있습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/settings.py</name>
+    <message>
+      <source>A lesson cannot set {setting}: it could reach beyond its own cluster.</source>
+      <translation>레슨에서는 {setting} 설정을 바꿀 수 없습니다. 레슨의 클러스터 밖에 영향을 줄 수 있기 때문입니다.</translation>
+    </message>
+    <message>
+      <source>The settings of a lesson have no variables.</source>
+      <translation>레슨의 설정에는 변수를 쓸 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/sights.py</name>
+    <message>
+      <source>There is no page '{name}'. The nearest is {nearest}.</source>
+      <translation>'{name}' 페이지는 없습니다. 가장 비슷한 이름은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>There is no control '{name}'. The nearest is {nearest}.</source>
+      <translation>'{name}' 컨트롤은 없습니다. 가장 비슷한 이름은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>Write '{text}' as: {usage}</source>
+      <translation>'{text}' 항목은 다음 형식으로 쓰세요: {usage}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/text.py</name>
+    <message>
+      <source>A lesson shows no images.</source>
+      <translation>레슨에는 이미지를 넣을 수 없습니다.</translation>
+    </message>
+  </context>
+</TS>
