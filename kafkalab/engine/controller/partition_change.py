@@ -255,4 +255,6 @@ def election_kind(old: PartitionRegistration, new: PartitionRegistration) -> str
         return "isr"  # the same change added it to the ISR
     if new.leader in old.eligible_leader_replicas:
         return "elr"
+    if new.leader in old.adding_replicas and new.leader_recovery_state != LEADER_RECOVERING:
+        return "isr"  # it has caught up and completed a reassignment, which removed all other replicas
     return "last known leader" if old.last_known_elr == (new.leader,) else "unclean"

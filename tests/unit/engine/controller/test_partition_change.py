@@ -180,6 +180,8 @@ def test_directories_follow_their_replicas() -> None:
         ({"leader": -1, "isr": (), "eligible_leader_replicas": (2, 3)}, {"leader": 2, "isr": (2,)}, "elr"),
         ({"leader": -1, "isr": (), "last_known_elr": (2,)}, {"leader": 2, "isr": (2,)}, "last known leader"),
         ({"leader": -1, "isr": (1,)}, {"leader": 2, "isr": (2,)}, "unclean"),
+        ({"isr": (1,), "adding_replicas": (2,)}, {"leader": 2, "isr": (2,)}, "isr"),
+        ({"isr": (1,), "adding_replicas": (2,)}, {"leader": 2, "isr": (2,), "leader_recovery_state": 1}, "unclean"),
     ],
 )
 def test_the_reported_kind_of_an_election(old: dict[str, Any], new: dict[str, Any], kind: str) -> None:
