@@ -8,12 +8,17 @@ from __future__ import annotations
 import asyncio
 import os
 import socket
+import struct
+import sys
+from contextlib import suppress
 from typing import Final, Protocol
 
 from kafkalab.engine.broker.context import ConnectionInfo
 
 SILENCE_MS: Final = 5.0
 """Asking the socket before each of a busy producer's answers would cost too much."""
+_BYTES_ACKED: Final = struct.Struct("120xQ")
+"""``tcpi_bytes_acked`` in Linux's ``struct tcp_info``."""
 
 
 def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
@@ -27,6 +32,15 @@ def reset_of(transport: asyncio.BaseTransport | None) -> OSError | None:
     except OSError:
         return None
     return OSError(code, os.strerror(code)) if code else None
+
+
+def acknowledged_bytes(transport: asyncio.BaseTransport | None) -> int:
+    """How many bytes of answers the other end's system has acknowledged; 0 where that is not known, as with TLS."""
+    if sys.platform == "linux" and transport is not None and transport.get_extra_info("sslcontext") is None:
+        with suppress(OSError, struct.error):
+            if (sock := transport.get_extra_info("socket")) is not None:
+                return int(_BYTES_ACKED.unpack(sock.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, _BYTES_ACKED.size))[0])
+    return 0
 
 
 class SendingConnection(Protocol):
@@ -86,7 +100,7 @@ class Receipt:
     def closed(self, connection: SendingConnection, transport: asyncio.Transport | None, error: Exception | None) -> None:
         """Nothing more reaches the client."""
         if self._final_bytes is None:
-            self._finish(connection, error or reset_of(transport))
+            self._finish(connection, transport, error or reset_of(transport))
 
     def delivered_bytes(self, connection: SendingConnection) -> int:
         """What the client has got so far."""
@@ -100,13 +114,17 @@ class Receipt:
 
     def _look_for_reset(self, connection: SendingConnection) -> None:
         if (reset := reset_of(connection.transport)) is not None:
-            self._finish(connection, reset)
+            self._finish(connection, connection.transport, reset)
 
-    def _finish(self, connection: SendingConnection, reset: Exception | None) -> None:
+    def _finish(self, connection: SendingConnection, transport: asyncio.Transport | None, reset: Exception | None) -> None:
         taken = connection.taken_bytes()
         if reset is not None:
             # Of data that was left unread only the last byte is certain: a client can read one of several answers and then give up.
-            self.accepted_bytes = taken - 1 if isinstance(reset, ConnectionResetError) else min(taken, self.write_ends[0])
+            if isinstance(reset, ConnectionResetError):
+                self.accepted_bytes = taken - 1
+            else:
+                # Java shuts its side down before it closes. Then unread data gives the same error as refused data.
+                self.accepted_bytes = max(min(taken, self.write_ends[0]), min(taken - 1, acknowledged_bytes(transport)))
             begins, ends = self._aside_bytes
             # One unread answer explains such a reset, and the client's system had accepted all before it.
             is_explained = isinstance(reset, ConnectionResetError) and ends == connection.info.stats.bytes_out

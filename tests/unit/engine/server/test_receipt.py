@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import select
+import socket
+import sys
 from types import SimpleNamespace
 from typing import Any
 
@@ -26,3 +29,29 @@ def test_two_answers_and_a_reset(error: OSError, is_late: bool, accepted_bytes: 
         receipt.write_ends = (*receipt.write_ends[1:], info.stats.bytes_out)
     receipt.closed(connection, None, error)
     assert (receipt.accepted_bytes, receipt.delivered_bytes(connection)) == (accepted_bytes, 0)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems do not tell what was acknowledged")
+@pytest.mark.parametrize(("has_read_one", "accepted_bytes"), [(True, 199), (False, 0)])
+def test_two_answers_in_one_write_to_a_client_that_shuts_down_before_it_closes(has_read_one: bool, accepted_bytes: int) -> None:
+    with (
+        socket.create_server(("127.0.0.1", 0)) as listener,
+        socket.create_connection(listener.getsockname()) as client,
+        listener.accept()[0] as server,
+    ):
+        if has_read_one:
+            server.sendall(bytes(200))
+            client.recv(100)
+        client.shutdown(socket.SHUT_WR)
+        assert server.recv(1) == b""
+        client.close()
+        if not has_read_one:
+            server.sendall(bytes(200))
+        poll = select.poll()
+        poll.register(server, select.POLLERR)
+        assert poll.poll(120_000)
+        transport: Any = SimpleNamespace(get_extra_info={"socket": server}.get)
+        connection: Any = SimpleNamespace(info=ConnectionInfo(1, "PLAINTEXT", "127.0.0.1", 1), taken_bytes=lambda: 200)
+        receipt = Receipt()
+        receipt.closed(connection, transport, None)
+    assert (receipt.is_reset, receipt.accepted_bytes) == (True, accepted_bytes)
