@@ -38,6 +38,8 @@ DELETE_HORIZON_BIT: Final = 0x40
 Buffer = bytes | bytearray | memoryview
 
 _HEADER: Final = struct.Struct(">qiibIhiqqqhii")
+EXTENT: Final = struct.Struct(">qi11xi")
+"""Base offset, length and last offset delta, for a path on which the whole header would take too long."""
 _STAMP: Final = struct.Struct(">qii")
 _HEAD: Final = struct.Struct(">qiibI")
 _AFTER_CRC: Final = struct.Struct(">hiqqqhii")

@@ -22,7 +22,16 @@ from kafkalab.engine.log.partition.validator import TrailingBytes, check_client_
 from kafkalab.engine.log.segments.segment import RELATIVE_OFFSET_MAX, Segment, SegmentInfo
 from kafkalab.engine.log.segments.segments import TimestampOffset
 from kafkalab.engine.log.segments.txn_index import AbortedTransaction
-from kafkalab.engine.record.batch import NO_PRODUCER_ID, STAMP_BYTES, BatchHeader, iter_headers, read_header, stamp, stamped_head
+from kafkalab.engine.record.batch import (
+    EXTENT,
+    LENGTH_FIELD_END,
+    NO_PRODUCER_ID,
+    STAMP_BYTES,
+    BatchHeader,
+    iter_headers,
+    stamp,
+    stamped_head,
+)
 
 
 class AppendInfo(NamedTuple):
@@ -302,8 +311,13 @@ class Log(LogFiles):
     def end_of_read(self, offset: int, chunk: bytes | memoryview | FileRegion) -> int:
         """The offset after a chunk that :meth:`read_chunk` has just returned for ``offset``."""
         size = len(chunk)
-        if not isinstance(chunk, FileRegion) and (first := read_header(chunk)).size_bytes == size:
-            return first.next_offset
+        if not isinstance(chunk, FileRegion):
+            base_offset, length, last_offset_delta = EXTENT.unpack_from(chunk)
+            if LENGTH_FIELD_END + length == size:
+                return base_offset + last_offset_delta + 1  # type: ignore[no-any-return]
+        elif chunk.position:
+            # Only a read that begins a segment can be of a later segment than its offset.
+            return self._segments[self._segments.number_of(offset)].offset_after(chunk.position + size)
         segment, start = self._segments.position_of(offset)
         return segment.offset_after(start + size)
 

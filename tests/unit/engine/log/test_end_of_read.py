@@ -22,3 +22,4 @@ def test_it_is_the_end_of_the_last_batch_in_old_new_and_compacted_segments(house
         chunk = house.log.read(offset, max_bytes)
         *_, (_, last) = iter_headers(chunk)
         assert house.log.end_of_read(offset, chunk) == last.next_offset
+        assert house.log.end_of_read(offset, house.log.read_chunk(offset, max_bytes, region_from=0)) == last.next_offset
