@@ -22,16 +22,44 @@ class SentRecord(NamedTuple):
     value: bytes | None
 
 
+class ProduceMark(NamedTuple):
+    """What the ledger knows of one Produce."""
+
+    at_ms: float
+    node_id: int
+    client_id: str
+    topic: str
+    partition: int
+    offset: int
+    """Of one of its records; -1 if that is not known."""
+
+
+def request_of(rows: Iterable[Row], mark: ProduceMark) -> list[Row]:
+    """The request, if it was captured: the one that was answered with the offset, or else the nearest that has failed."""
+    found: list[tuple[bool, float, Row]] = []
+    for row, facts in _writes(rows, mark.node_id, mark.client_id, (mark.topic, mark.partition), mark.at_ms, mark.at_ms):
+        has_offset = 0 <= facts.offset <= mark.offset < facts.offset + max(facts.record_count, 1)
+        if has_offset or facts.error_code or not row.is_delivered:
+            found.append((not has_offset, abs(row.at_ms - mark.at_ms), row))
+    return [min(found, key=lambda one: one[:2])[2]] if found else []
+
+
 def appends_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[tuple[Row, PartitionFacts]]:
     """The Produce requests whose answers have offsets of an entry. Other leaders have given the same offsets to other records."""
-    since_ms, until_ms = entry.step.at_ms - STAMPS_APART_MS, max(entry.last_ms, entry.step.at_ms) + STAMPS_APART_MS
+    span = entry.step.at_ms, max(entry.last_ms, entry.step.at_ms)
+    for row, facts in _writes(rows, entry.step.node_id, entry.client_id, (entry.topic, entry.partition), *span):
+        if 0 <= facts.offset < entry.end_offset and facts.offset + max(facts.record_count, 1) > entry.start_offset:
+            yield row, facts
+
+
+def _writes(
+    rows: Iterable[Row], node_id: int, client_id: str, key: tuple[str, int], first_ms: float, last_ms: float
+) -> Iterator[tuple[Row, PartitionFacts]]:
+    since_ms, until_ms = first_ms - STAMPS_APART_MS, last_ms + STAMPS_APART_MS
     for row in rows:
-        is_own = (row.api_key, row.node_id, row.client_id) == (ApiKey.PRODUCE, entry.step.node_id, entry.client_id)
-        if is_own and row.at_ms <= until_ms and row.at_ms + (row.latency_ms or 0.0) >= since_ms and entry.topic in row.topics:
-            for facts in partitions_of(row):
-                is_within = 0 <= facts.offset < entry.end_offset and facts.offset + max(facts.record_count, 1) > entry.start_offset
-                if is_within and (facts.topic, facts.partition) == (entry.topic, entry.partition):
-                    yield row, facts
+        is_own = (row.api_key, row.node_id, row.client_id) == (ApiKey.PRODUCE, node_id, client_id)
+        if is_own and row.at_ms <= until_ms and row.at_ms + (row.latency_ms or 0.0) >= since_ms and key[0] in row.topics:
+            yield from ((row, facts) for facts in partitions_of(row) if (facts.topic, facts.partition) == key)
 
 
 def records_of(rows: Iterable[Row], entry: LedgerEntry) -> Iterator[SentRecord]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
+from kafkalab.engine.capture.sent_records import ProduceMark
 from kafkalab.engine.telemetry.events import Event
 
 
@@ -34,6 +35,7 @@ class ChainStep:
     is_missing: bool = False
     reason: str = ""
     """The detail without which the headline explains little. A chain in one line has no other details."""
+    request: ProduceMark | None = None
 
     def __str__(self) -> str:
         return f"({self.headline})" if self.is_missing else " · ".join(filter(None, (self.headline, self.reason)))

@@ -6,6 +6,7 @@ from dataclasses import replace
 from math import inf
 from typing import Final
 
+from kafkalab.engine.capture.sent_records import ProduceMark
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.ledger import LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.rules import Effect, RuleHit
@@ -45,11 +46,14 @@ class _Facts:
         self._node = tracer.say.node(entry.step.node_id)
         self._last_ms = max(entry.last_ms, entry.step.at_ms)
 
-    def _own(self, headline: str, *details: str, step: LedgerStep | None = None, reason: str = "") -> None:
+    def _own(
+        self, headline: str, *details: str, step: LedgerStep | None = None, reason: str = "", request: ProduceMark | None = None
+    ) -> None:
         """Add the step that has the entry's offsets."""
         entry = self._entry
         place = f"{entry.topic}-{entry.partition} @ {offsets_words(entry, self._say)}"
-        self._add(step or entry.step, headline, place, *details, offsets=range(entry.start_offset, entry.end_offset), reason=reason)
+        offsets = range(entry.start_offset, entry.end_offset)
+        self._add(step or entry.step, headline, place, *details, offsets=offsets, reason=reason, request=request)
 
     def _other(self, headline: str, *details: str) -> None:
         entry = self._entry
@@ -57,9 +61,15 @@ class _Facts:
             place = f"{entry.topic}-{entry.partition} @ {self._say.number(entry.other.offset)}"
             self._add(entry.other, headline, place, *details, offsets=range(entry.other.offset, entry.other.offset + 1))
 
-    def _add(self, step: LedgerStep, headline: str, *details: str, offsets: range, reason: str = "") -> None:
+    def _add(
+        self, step: LedgerStep, headline: str, *details: str, offsets: range, reason: str = "", request: ProduceMark | None = None
+    ) -> None:
         thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
-        self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason))
+        self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason, request=request))
+
+    def _request(self, step: LedgerStep) -> ProduceMark:
+        entry = self._entry
+        return ProduceMark(step.at_ms, step.node_id, entry.client_id, entry.topic, entry.partition, step.offset)
 
     # --- producers ---------------------------------------------------------------------------------
 
@@ -131,7 +141,7 @@ class _Facts:
 
     def reordered(self) -> None:
         say, entry = self._say, self._entry
-        self._failure(entry.other._replace(at_ms=entry.failed_ms))
+        self._failure(entry.other._replace(at_ms=entry.failed_ms, offset=-1))
         self._other(say.tr("{node} appended a batch that was sent later").format(node=say.node(entry.other.node_id)))
         self._retry()
 
@@ -157,7 +167,8 @@ class _Facts:
             client=self._client,
             node=self._node,
         )
-        self._own(headline, reason="" if entry.is_idempotent else say.tr("the producer is not idempotent"))
+        request = self._request(entry.step)
+        self._own(headline, reason="" if entry.is_idempotent else say.tr("the producer is not idempotent"), request=request)
 
     def _failure(self, attempt: LedgerStep) -> None:
         """Add what became of the answer to an attempt, and why."""
@@ -184,7 +195,7 @@ class _Facts:
             tracer.missing(failed_ms, say.tr("No recorded fault explains why this attempt failed."))
         text = say.tr("{client} was answered with {error}") if entry.error else say.tr("no answer reached {client}")
         thing = Thing(attempt.node_id, client_id=entry.client_id)
-        tracer.add(ChainStep(failed_ms, text.format(client=self._client, error=entry.error), thing=thing))
+        tracer.add(ChainStep(failed_ms, text.format(client=self._client, error=entry.error), thing=thing, request=self._request(attempt)))
 
     def _held_up_by(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
         """The partition's changes around an attempt, and the faults that kept its followers from answering one with acks=all."""

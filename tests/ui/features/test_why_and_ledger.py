@@ -23,6 +23,7 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLUSTER, TOPIC
 from tests.support.window import telemetry_samples as samples
 from tests.support.window.accessibility import obstacles
@@ -134,6 +135,27 @@ def test_the_mark_of_a_loss_leads_from_the_log_to_the_ledger_where_one_count_is_
     tiles["duplicated"].click()
     assert repainted_as == [False]
     assert [kind for kind, tile in tiles.items() if tile.isChecked()] == ["duplicated"]
+
+
+def test_the_tab_names_client_and_group_and_a_retry_leads_to_its_request(window: MainWindow) -> None:
+    model = window.cluster
+    first, second = (lg.LedgerStep(model.now_ms - 100 + offset, 1, 4, offset, PRODUCER) for offset in (8, 9))
+    entries = (
+        lg.LedgerEntry("fetched_again", "orders", 1, 8, 9, 1, "seek", first._replace(client_id="reader"), group="billing"),
+        lg.LedgerEntry("duplicated", "orders", 1, 9, 10, 1, "no_answer", second, first, failed_ms=first.at_ms),
+    )
+    window.apply(model.apply([], {lg.LedgerEntriesKey("orders", 1): lg.LedgerEntriesLevel(entries=entries)}, 0, model.now_ms + 1))
+    window.context.show_link(Link.topic("orders"))
+    window.context.show_page(TOPIC, "ledger")
+    tab = window.context.content(TOPIC, "ledger")
+    tab.open_count("")
+    table = tab.panel.source
+    assert [[table.index(row, column).data() for column in (5, 6)] for row in (0, 1)] == [[PRODUCER, ""], ["reader", "billing"]]
+    panel = window.findChild(WhyPanel)
+    links = {row.step.request.offset: link for row in panel.rows if (link := button(row, "Show the request"))}
+    assert list(links) == [8, 9] and not obstacles(panel)
+    links[9].click()
+    assert window.stage.page is window.stage.pages[REQUESTS] and panel.isVisible()
 
 
 def test_a_loss_leaves_the_mending_of_the_fault_at_hand(window: MainWindow) -> None:

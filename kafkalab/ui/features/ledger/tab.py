@@ -29,7 +29,7 @@ from kafkalab.ui.theme.formats import format_clock_second, format_count
 from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState
 from kafkalab.ui.widgets.boxes import set_background, vbox
 
-WIDTHS: Final = (84, 104, 110, 130, 70, 110, 200)
+WIDTHS: Final = (84, 104, 100, 100, 70, 110, 80, 180)
 
 
 class LedgerTab(StageView):
@@ -48,7 +48,8 @@ class LedgerTab(StageView):
             Column(tr("Partition"), lambda one: f"{one.topic}-{one.partition}", name=True),
             Column(tr("Offsets"), lambda one: offsets_words(one, say), lambda one: one.start_offset, mono=True),
             Column(tr("Records"), lambda one: format_count(one.records), lambda one: one.records, mono=True),
-            Column(tr("Client"), lambda one: one.group or one.client_id, name=True),
+            Column(tr("Client"), lambda one: one.client_id, name=True),
+            Column(tr("Group"), lambda one: one.group, name=True),
             Column(tr("Cause"), lambda one: cause_words(cluster, one)),
         ]
         self._empty = EmptyState("")

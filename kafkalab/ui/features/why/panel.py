@@ -9,6 +9,7 @@ from PySide6.QtCore import QPointF, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QMouseEvent, QPainter, QPaintEvent
 from PySide6.QtWidgets import QLabel, QWidget
 
+from kafkalab.engine.capture.sent_records import request_of
 from kafkalab.engine.why.chain import ChainStep
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.answers import Answer, answer, link_of
@@ -17,6 +18,7 @@ from kafkalab.ui.model.timeline.rows import dots
 from kafkalab.ui.model.why import Question
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.log_focus import show_log
+from kafkalab.ui.shell.requests_focus import Picked, show_requests
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import format_clock
 from kafkalab.ui.theme.painter import Painter
@@ -41,6 +43,7 @@ class StepRow(QWidget):
     """A dot on the line that joins the steps, and the step's words. A missing link has a hollow dot, and leads nowhere."""
 
     chosen = Signal()
+    request_chosen = Signal()
 
     def __init__(self, context: WindowContext, step: ChainStep, *, is_first: bool, is_last: bool) -> None:
         super().__init__()
@@ -51,6 +54,10 @@ class StepRow(QWidget):
             column.addWidget(_line(dots(format_clock(step.at_ms), *step.details), "small"))
             self.setCursor(Qt.CursorShape.PointingHandCursor)
             self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        if step.request is not None:
+            link = LinkLabel(tr("Show the request"))
+            link.clicked.connect(self.request_chosen)
+            column.addWidget(link)
         self.setAccessibleName(dots(step.headline, *step.details))
         set_background(self, "fact")
 
@@ -144,6 +151,7 @@ class WhyPanel(StageView):
         self.rows = [StepRow(self._context, step, is_first=not place, is_last=place == last) for place, step in enumerate(found.steps)]
         for row in self.rows:
             row.chosen.connect(partial(self._follow, row))
+            row.request_chosen.connect(partial(self._show_request, row.step))
             self._steps.addWidget(row)
 
     def _follow(self, row: StepRow) -> None:
@@ -159,6 +167,11 @@ class WhyPanel(StageView):
         # A new selection has taken the inspector.
         context.inspector.show_detail(self)
         row.setFocus()
+
+    def _show_request(self, step: ChainStep) -> None:
+        assert step.request is not None
+        show_requests(self._context, picked=Picked(step.headline, partial(request_of, mark=step.request)))
+        self._context.inspector.show_detail(self)
 
     def _show_in_timeline(self) -> None:
         context = self._context
