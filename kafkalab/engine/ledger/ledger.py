@@ -10,17 +10,14 @@ from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.readers import PartitionReaders
 from kafkalab.engine.ledger.retries import DecodingAllowance, Retries
 from kafkalab.engine.ledger.statement import TopicLedger
-from kafkalab.engine.ledger.writes import PartitionWrites, Tally
+from kafkalab.engine.ledger.totals import TopicTotals
+from kafkalab.engine.ledger.writes import PartitionWrites
 from kafkalab.engine.telemetry.ledger import (
-    PRODUCER_KINDS,
-    GroupCounts,
     LedgerEntriesKey,
     LedgerEntriesLevel,
     LedgerEntry,
     LedgerKey,
     LedgerLevel,
-    LedgerLimit,
-    ProducerCounts,
     RecordsLost,
 )
 from kafkalab.engine.telemetry.ledger_reports import Attempt, Given, GroupOffset, LogPlace, NodeReport, WrittenRuns
@@ -44,16 +41,19 @@ _Fact = TypeVar("_Fact", WrittenRuns, Attempt)
 
 
 class _PartitionBooks:
-    def __init__(self, place: LogPlace) -> None:
+    """There can be thousands. Their parts begin with empty tuples and dicts, which the garbage collector does not have to visit."""
+
+    __slots__ = ("entries", "lineage", "lost_by_epoch", "node_id", "place", "readers", "writes")
+
+    def __init__(self, place: LogPlace, totals: TopicTotals) -> None:
         self.place = place
         self.lineage = Lineage()
-        self.writes = PartitionWrites(place, self.lineage)
-        self.readers = PartitionReaders(place, self.lineage)
+        self.writes = PartitionWrites(place, self.lineage, totals)
+        self.readers = PartitionReaders(place, self.lineage, totals)
         self.node_id = -1
         """The leader, also in the first epoch, whose start is not reported."""
-        self.group_counts: list[GroupCounts] = []
-        self.entries: list[LedgerEntry] = []
-        self.lost_by_epoch: Counter[int] = Counter()
+        self.entries: tuple[LedgerEntry, ...] = ()
+        self.lost_by_epoch: dict[int, int] = {}
 
 
 class _Topic:
@@ -61,6 +61,7 @@ class _Topic:
         self.name = name
         self.partitions: dict[int, _PartitionBooks] = {}
         self.client_ids: set[str] = set()
+        self.totals = TopicTotals()
         self.level = LedgerLevel()
 
 
@@ -113,7 +114,7 @@ class Ledger:
             if partition.place.topic_id in self._topics:
                 losses += self._settle_partition(partition, wall_ms)
         for topic_id in dict.fromkeys(partition.place.topic_id for partition in changed):
-            if (topic := self._topics.get(topic_id)) is not None and (level := _level_of(topic)) != topic.level:
+            if (topic := self._topics.get(topic_id)) is not None and (level := topic.totals.level()) != topic.level:
                 topic.level = level
                 if self._ids[topic.name] == topic_id:
                     self._levels[LedgerKey(topic.name)] = level if level.producers or level.groups else None
@@ -135,8 +136,10 @@ class Ledger:
         self._retries, self._unmatched = {}, {}
         for topic in self._topics.values():
             topic.client_ids.clear()
+            topic.totals.written.clear()
+            topic.totals.limits.clear()
             for partition in topic.partitions.values():
-                partition.writes = PartitionWrites(partition.place, partition.lineage)
+                partition.writes = PartitionWrites(partition.place, partition.lineage, topic.totals)
                 partition.readers.clear()
                 self._changed[partition] = None
 
@@ -153,7 +156,7 @@ class Ledger:
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)
         if partition is None:
-            partition = topic.partitions[place.partition] = _PartitionBooks(place)
+            partition = topic.partitions[place.partition] = _PartitionBooks(place, topic.totals)
         self._changed[partition] = None
         return partition
 
@@ -209,10 +212,8 @@ class Ledger:
         for topic in self._topics.values():
             for partition in topic.partitions.values():
                 if partition.node_id == node_id:
-                    partition.writes.limits.update((client_id, "unreported") for client_id in topic.client_ids)
-                    for progress in partition.readers.groups.values():
-                        progress.begin_anew(partition.readers.log_end)
-                        progress.limits.add("unreported")
+                    topic.totals.limits.update((client_id, "unreported") for client_id in topic.client_ids)
+                    partition.readers.mark_gap()
                     self._changed[partition] = None
 
     # --- conclusions -----------------------------------------------------------------------------
@@ -229,7 +230,9 @@ class Ledger:
             self._note_limit(partition, client_id, retries)
         size_bytes = sum(retries.size_bytes for retries in self._retries.values()) if unmatched else 0
         # Plain first batches give way before those that wait for a retry.
-        for (partition, client_id), retries in sorted(self._retries.items(), key=_dispensability) if unmatched else ():
+        is_full = size_bytes > ATTEMPTS_BYTES_MAX
+        old = [item for item in self._retries.items() if is_full or item[1].last_ms < self._now_ms - RETRY_WITHIN_MS] if unmatched else []
+        for (partition, client_id), retries in sorted(old, key=_dispensability):
             if retries.last_ms < self._now_ms - RETRY_WITHIN_MS:
                 size_bytes -= retries.size_bytes
                 partition.writes.close(retries.cases)
@@ -257,7 +260,7 @@ class Ledger:
         for report in reports:
             for partition in self._asked if report.deleted_groups else ():
                 for group in report.deleted_groups:
-                    if partition.readers.groups.pop(group, None) is not None:
+                    if partition.readers.remove(group):
                         self._changed[partition] = None
         left = {connection: order_ms for report in reports for connection, order_ms in report.left}
         for partition in self._asked if left else ():
@@ -270,15 +273,7 @@ class Ledger:
 
     def _settle_partition(self, partition: _PartitionBooks, wall_ms: float) -> Iterator[RecordsLost]:
         partition.writes.settle()
-        readers = partition.readers
-        readers.settle()
-        entries = list(partition.writes.entries)
-        partition.group_counts = []
-        for group, progress in readers.groups.items():
-            skipped, gaps = progress.skipped(readers.log_end)
-            entries += (*progress.repeats, *gaps)
-            if progress.is_reading or progress.limits:
-                partition.group_counts.append(GroupCounts(group, progress.fetched_again, skipped, tuple(progress.limits)))
+        entries = (*partition.writes.entries, *partition.readers.settle())
         if entries == partition.entries:
             return
         partition.entries = entries
@@ -289,9 +284,10 @@ class Ledger:
             if entry.kind == "lost":
                 lost.setdefault(entry.step.leader_epoch, []).append(entry)
         before = partition.lost_by_epoch
-        partition.lost_by_epoch = Counter({epoch: sum(entry.records for entry in ones) for epoch, ones in lost.items()})
-        for epoch, records in (partition.lost_by_epoch - before).items():
-            yield _loss(lost[epoch], records, wall_ms)
+        partition.lost_by_epoch = {epoch: sum(entry.records for entry in ones) for epoch, ones in lost.items()}
+        for epoch, records in partition.lost_by_epoch.items():
+            if records > before.get(epoch, 0):
+                yield _loss(lost[epoch], records - before.get(epoch, 0), wall_ms)
 
 
 def _dispensability(item: tuple[object, Retries]) -> tuple[bool, float]:
@@ -325,30 +321,3 @@ def _loss(entries: list[LedgerEntry], records: int, wall_ms: float) -> RecordsLo
         cause=first.cause,
         client_ids=tuple(sorted({entry.client_id for entry in entries})),
     )
-
-
-def _level_of(topic: _Topic) -> LedgerLevel:
-    tally: Tally = Counter()
-    limits: dict[str, set[LedgerLimit]] = {}
-    groups: dict[str, GroupCounts] = {}
-    for partition in topic.partitions.values():
-        tally.update(partition.writes.tally)
-        for client_id, limit in partition.writes.limits:
-            limits.setdefault(client_id, set()).add(limit)
-        for counts in partition.group_counts:
-            known = groups.get(counts.group, GroupCounts(counts.group))
-            groups[counts.group] = GroupCounts(
-                counts.group,
-                known.fetched_again + counts.fetched_again,
-                known.skipped + counts.skipped,
-                tuple(sorted({*known.limits, *counts.limits})),
-            )
-    producers = [
-        ProducerCounts(
-            client_id,
-            **{count: max(0, tally[client_id, count]) for count in ("acknowledged", *PRODUCER_KINDS)},
-            limits=tuple(sorted(limits.get(client_id, ()))),
-        )
-        for client_id in sorted({*limits, *(client_id for client_id, _ in tally)})
-    ]
-    return LedgerLevel(producers=tuple(producers), groups=tuple(sorted(groups.values())))

@@ -7,7 +7,6 @@ leader has it if that epoch ends after that offset in its log (KIP-101).
 from __future__ import annotations
 
 import sys
-from collections import deque
 from typing import Final
 
 from kafkalab.engine.telemetry.ledger import LedgerStep
@@ -15,21 +14,24 @@ from kafkalab.engine.telemetry.ledger_reports import LeaderBounds
 
 OPEN_END: Final = sys.maxsize
 EPOCHS_KEPT_MAX: Final = 1_024
+_FIRST_LEADER: Final = LedgerStep(leader_epoch=0)
 
 
 class Lineage:
     """The leader epochs of one partition. Brokers do not report the empty log with which it begins."""
 
     def __init__(self) -> None:
-        self.leader = LedgerStep(leader_epoch=0)
+        self.leader = _FIRST_LEADER
         """The start of the present leader."""
         self.start_offset = 0
         self.deleted_ms = -1.0
+        self.cut: tuple[tuple[int, int, int], ...] = ()
+        """What the present leader lacks of the last one's log: each epoch with its start and end."""
         self._bounds: dict[int, tuple[int, int]] = {0: (0, OPEN_END)}
         self._deleted: dict[int, int] = {}
         """For each epoch, the offset before which retention or DeleteRecords has removed its records."""
         self._successors: dict[int, LedgerStep] = {}
-        self._partings: deque[tuple[int, int]] = deque(maxlen=EPOCHS_KEPT_MAX)
+        self._partings: tuple[tuple[int, int], ...] = ()
 
     def kept_end(self, leader_epoch: int) -> int:
         """The records of an epoch are lost from this offset on."""
@@ -69,7 +71,8 @@ class Lineage:
         for epoch, (_, end) in self._bounds.items():
             if bounds.get(epoch, (0, 0))[1] < end:
                 self._successors[epoch] = self.leader
-        self._partings.append((log.leader_epoch, parting))
+        self.cut = tuple((epoch, max(start, parting), end) for epoch, (start, end) in self._bounds.items() if end > parting)
+        self._partings = (*self._partings, (log.leader_epoch, parting))[-EPOCHS_KEPT_MAX:]
         self._bounds = bounds
         self.start_offset = log.start_offset
         for by_epoch in (self._deleted, self._successors):

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from array import array
 from bisect import bisect_left
-from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.spans import without
+from kafkalab.engine.ledger.totals import EMPTY_SHARE, GroupShare
 from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerKind, LedgerLimit, LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import Given, GroupOffset, LogPlace
 
@@ -48,19 +48,23 @@ class GroupProgress:
         self.last_given: Given | None = None
         self.last_commit: GroupOffset | None = None
         """Until a fetch begins before it."""
-        self.limits: set[LedgerLimit] = set()
+        self.limits: frozenset[LedgerLimit] = EMPTY_SHARE.limits
+        self.share: GroupShare | None = None
+        """What the topic's totals have of this."""
         self.fetched_again = 0
         self.is_reading = False
         """Whether the group has an offset or has fetched. Tools also ask for the offsets of groups that do not exist."""
         self._place = place
         self._lineage = lineage
         self._markers = markers
-        self._given: list[tuple[int, int]] = []
+        self._given: Sequence[tuple[int, int]] = ()
+        self._given_and_lost: tuple[tuple[int, int, int], ...] = ()
+        """Leader epoch, start and end. An unclean election can bring such records back."""
         self._first_offset = -1
         self._position = -1
         self._jumps: dict[int, tuple[LedgerCause, LedgerStep, LedgerStep]] = {}
         """By the offset at which the group went on."""
-        self._repeats: deque[LedgerEntry] = deque(maxlen=RANGES_MAX)
+        self._repeats: tuple[LedgerEntry, ...] = ()
         self._skipped_earlier = 0
 
     def committed(self, fact: GroupOffset) -> None:
@@ -79,7 +83,7 @@ class GroupProgress:
             self._jumps[start] = self._jump(start, step)
         for low, high in self._given:
             if (low := max(low, start)) < (high := min(high, end)):
-                self._repeat(low, high, "new_consumer" if is_new_consumer else "seek", step, given.last_ms)
+                self._repeat(low, high, "new_consumer" if is_new_consumer else "seek", step, given)
         if self.last_commit is not None and start < self.last_commit.offset and given.order_ms > self.last_commit.order_ms:
             self.last_commit = None
         self.last_given, self.is_reading = given, True
@@ -90,13 +94,24 @@ class GroupProgress:
 
     def truncate(self, offset: int) -> None:
         """The offsets from this one on will be those of other records."""
-        self._given = [(low, min(high, offset)) for low, high in self._given if low < offset]
         self._first_offset, self._position = min(self._first_offset, offset), min(self._position, offset)
+        if not (self._given or self._given_and_lost):
+            return
+        cut = [(epoch, max(low, start), min(high, end)) for epoch, start, end in self._lineage.cut for low, high in self._given]
+        self._given = [(low, min(high, offset)) for low, high in self._given if low < offset]
+        lost = []
+        for epoch, start, end in (*self._given_and_lost, *cut):
+            kept_end = max(start, min(end, self._lineage.kept_end(epoch)))
+            if start < kept_end:
+                self._add(start, kept_end)
+            if kept_end < end:
+                lost.append((epoch, kept_end, end))
+        self._given_and_lost = tuple(lost[-RANGES_MAX:])
 
     def begin_anew(self, log_end: int) -> None:
         """Keep the counts, and forget what the group was given: it is not known any more."""
-        self._skipped_earlier = self.skipped(log_end)[0]
-        self._given, self._jumps = [], {}
+        self._skipped_earlier += sum(entry.records for entry in self._gaps(self._frontier(log_end)))
+        self._given, self._given_and_lost, self._jumps = (), (), {}
         self._first_offset = self._position = -1
         self.last_commit = None
 
@@ -105,28 +120,29 @@ class GroupProgress:
         self.begin_anew(0)
         self.fetched_again = self._skipped_earlier = 0
         self.is_reading = False
-        self._repeats.clear()
-        self.limits.clear()
-
-    @property
-    def repeats(self) -> list[LedgerEntry]:
-        """The newest ranges that were fetched again."""
-        return list(self._repeats)
+        self._repeats, self.limits = (), EMPTY_SHARE.limits
 
     def is_ahead(self, offset: int) -> bool:
         """Whether an offset is beyond all that the group was given."""
         return not self._given or offset > self._given[-1][1]
 
-    def skipped(self, log_end: int) -> tuple[int, list[LedgerEntry]]:
-        """The count and the entries. Offsets that have no records yet are not skipped."""
-        entries = list(self._gaps(log_end))
-        return self._skipped_earlier + sum(entry.records for entry in entries), entries
+    def counts(self, log_end: int) -> tuple[GroupShare | None, tuple[LedgerEntry, ...]]:
+        """The counts, None unless the group reads the partition, and their newest entries."""
+        frontier = self._frontier(log_end)
+        gaps = tuple(self._gaps(frontier)) if frontier > self._first_offset else ()
+        if not (gaps or self.fetched_again or self._skipped_earlier or self.limits):
+            return EMPTY_SHARE if self.is_reading else None, ()
+        skipped = self._skipped_earlier + sum(entry.records for entry in gaps)
+        return GroupShare(self.fetched_again, skipped, self.limits), self._repeats + gaps
 
-    def _gaps(self, log_end: int) -> Iterator[LedgerEntry]:
+    def _frontier(self, log_end: int) -> int:
+        """The offset before which the group is past all records. Offsets that have no records yet are not skipped."""
+        commit = self.last_commit
+        return max(self._position, self._lineage.start_offset, -1 if commit is None else min(commit.offset, log_end))
+
+    def _gaps(self, frontier: int) -> Iterator[LedgerEntry]:
         if self._first_offset < 0:
             return
-        commit = self.last_commit
-        frontier = max(self._position, self._lineage.start_offset, -1 if commit is None else min(commit.offset, log_end))
         for start, end in without(self._first_offset, frontier, self._given):
             landing = min((offset for offset in self._jumps if offset >= end), default=None)
             cause, step, other = self._jump(end, LedgerStep()) if landing is None else self._jumps[landing]
@@ -152,13 +168,16 @@ class GroupProgress:
             else LedgerStep(last.last_ms, last.connection[0], last.leader_epoch, last.end_offset, last.client_id)
         )
 
-    def _repeat(self, start: int, end: int, cause: LedgerCause, step: LedgerStep, last_ms: float) -> None:
-        records = self._markers.records(start, end)
+    def _repeat(self, start: int, end: int, cause: LedgerCause, step: LedgerStep, given: Given) -> None:
+        records, last_ms = sum(self._markers.records(*part) for part in without(start, end, given.holes)), given.last_ms
+        if given.is_vague:
+            self.limits |= {"bounds"}
         self.fetched_again += records
         if self._repeats and (last := self._repeats[-1]).end_offset == start == self._position:
-            self._repeats[-1] = last._replace(end_offset=end, records=last.records + records, last_ms=last_ms)
+            self._repeats = (*self._repeats[:-1], last._replace(end_offset=end, records=last.records + records, last_ms=last_ms))
         elif records:
-            self._repeats.append(self._entry("fetched_again", start, end, records, cause, step, self._last_step, last_ms))
+            entry = self._entry("fetched_again", start, end, records, cause, step, self._last_step, last_ms)
+            self._repeats = (*self._repeats, entry)[-RANGES_MAX:]
 
     def _add(self, start: int, end: int) -> None:
         apart = [(low, high) for low, high in self._given if high < start or low > end]
@@ -168,8 +187,8 @@ class GroupProgress:
             first_offset = self._given[1][0]
             self._skipped_earlier += sum(self._markers.records(*gap) for gap in without(self._first_offset, first_offset, self._given))
             self._first_offset = first_offset
-            del self._given[0]
-            self.limits.add("bounds")
+            self._given = self._given[1:]
+            self.limits |= {"bounds"}
         if len(self._jumps) > RANGES_MAX:
             del self._jumps[next(iter(self._jumps))]
 

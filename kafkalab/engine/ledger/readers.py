@@ -19,12 +19,16 @@ from typing import Any, Final
 
 from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.progress import GroupProgress, Markers
+from kafkalab.engine.ledger.totals import TopicTotals
+from kafkalab.engine.telemetry.ledger import LedgerEntry
 from kafkalab.engine.telemetry.ledger_reports import ConnectionId, Given, GroupOffset, LogPlace
 
 GROUPS_MAX: Final = 128
 CONNECTIONS_MAX: Final = 256
 WAITING_MAX: Final = 64
 """Of one partition: the groups, the questions and connections, and the runs that wait on one connection. The oldest give way."""
+HOLES_MAX: Final = 4_096
+"""Of a run that waits and grows. The fetches of a consumer without a group wait for ever."""
 SEEK_WITHIN_MS: Final = 30_000.0
 """For this long after it has asked, a consumer may begin elsewhere than at the committed offset."""
 
@@ -42,12 +46,18 @@ class OffsetQuestion:
 class PartitionReaders:
     """The groups that read one partition."""
 
-    def __init__(self, place: LogPlace, lineage: Lineage) -> None:
-        self.groups: dict[str, GroupProgress] = {}
+    def __init__(self, place: LogPlace, lineage: Lineage, totals: TopicTotals) -> None:
         self.markers = Markers()
         self.log_end = 0
         self._place = place
         self._lineage = lineage
+        self._totals = totals
+        self._groups: dict[str, GroupProgress] = {}
+        self._changed: dict[str, None] = {}
+        self._entries: dict[str, tuple[LedgerEntry, ...]] = {}
+        """Of the groups that have any."""
+        self._settled_start = self._settled_end = 0
+        """The log's bounds when the groups were last counted."""
         self._questions: dict[tuple[str, str, bool], OffsetQuestion] = {}
         """By client id, group, and whether it is the last one. The fetches that follow the one before may be reported late."""
         self._bound: dict[ConnectionId, str | None] = {}
@@ -61,9 +71,10 @@ class PartitionReaders:
                 self.log_end = max(self.log_end, fact.end_offset)
             self._give(fact)
             return
-        if fact.group not in self.groups:
-            self.groups[fact.group] = GroupProgress(fact.group, self._place, self._lineage, self.markers)
-            _trim(self.groups, GROUPS_MAX)
+        if fact.group not in self._groups:
+            self._groups[fact.group] = GroupProgress(fact.group, self._place, self._lineage, self.markers)
+            if len(self._groups) > GROUPS_MAX:
+                self.remove(next(iter(self._groups)))
         key = (fact.client_id, fact.group, True)
         if not fact.is_commit:
             if (earlier := self._questions.pop(key, None)) is not None and not earlier.is_used:
@@ -72,33 +83,74 @@ class PartitionReaders:
             self._questions[key] = OffsetQuestion(fact, left.get(fact.connection, math.inf))
             _trim(self._questions, CONNECTIONS_MAX)
         if key not in self._questions or not self._questions[key].is_ambiguous:
-            self.groups[fact.group].committed(fact)
+            self._groups[fact.group].committed(fact)
+            self._changed[fact.group] = None
+
+    def remove(self, group: str) -> bool:
+        """Forget a group; returns whether it was known."""
+        progress = self._groups.pop(group, None)
+        if progress is not None:
+            self._totals.replace_share(group, progress.share, None)
+            self._changed.pop(group, None)
+            self._entries.pop(group, None)
+        return progress is not None
 
     def clients_left(self, left: Mapping[ConnectionId, float]) -> None:
         """Clients have closed these connections to coordinators, at these times."""
         for question in self._questions.values():
             question.left_ms = min(question.left_ms, left.get(question.fact.connection, math.inf))
 
-    def settle(self) -> None:
-        """Look again at the fetches that wait."""
+    def settle(self) -> list[LedgerEntry]:
+        """Look again at the fetches that wait, and bring the topic's totals up to date; returns the entries of all groups."""
         for connection, waiting in list(self._waiting.items()):
             if self._bind(waiting[0]) or self._bind_by_commit(waiting):
                 del self._waiting[connection]
                 for index, given in enumerate(waiting):
                     self._count(given, is_new_consumer=not index)
+        for group in self._take_changed():
+            progress = self._groups[group]
+            share, entries = progress.counts(self.log_end)
+            if share is not progress.share:
+                self._totals.replace_share(group, progress.share, share)
+                progress.share = share
+            if entries:
+                self._entries[group] = entries
+            else:
+                self._entries.pop(group, None)
+        return [entry for entries in self._entries.values() for entry in entries]
+
+    def _take_changed(self) -> dict[str, None]:
+        """The groups whose counts may have changed. A marker that is reported late changes those with entries."""
+        changed, self._changed = self._changed | dict.fromkeys(self._entries), {}
+        if self._lineage.start_offset != self._settled_start:
+            changed |= dict.fromkeys(self._groups)
+        elif self.log_end != self._settled_end:
+            end = self._settled_end
+            changed |= {group: None for group, one in self._groups.items() if one.last_commit is not None and one.last_commit.offset > end}
+        self._settled_start, self._settled_end = self._lineage.start_offset, self.log_end
+        return changed
 
     def truncate(self, offset: int, log_end: int) -> None:
         """A new leader's log is the same up to an offset."""
         self.log_end = log_end
         self.markers.truncate(offset)
-        for progress in self.groups.values():
+        for progress in self._groups.values():
             progress.truncate(offset)
+        self._changed = dict.fromkeys(self._groups)
+
+    def mark_gap(self) -> None:
+        """The leader has not reported all its fetches."""
+        for progress in self._groups.values():
+            progress.begin_anew(self.log_end)
+            progress.limits |= {"unreported"}
+        self._changed = dict.fromkeys(self._groups)
 
     def clear(self) -> None:
         """Forget what was given, but not which connection belongs to which group."""
         self._waiting.clear()
-        for progress in self.groups.values():
+        for progress in self._groups.values():
             progress.clear()
+        self._changed = dict.fromkeys(self._groups)
 
     def _give(self, given: Given) -> None:
         waiting = self._waiting.get(given.connection)
@@ -110,15 +162,14 @@ class PartitionReaders:
                 self._waiting[given.connection] = deque([given], WAITING_MAX)
                 _trim(self._waiting, CONNECTIONS_MAX)
         elif waiting[-1].end_offset == given.start_offset and waiting[-1].leader_epoch == given.leader_epoch:
-            waiting[-1] = waiting[-1]._replace(
-                end_offset=given.end_offset, last_start_offset=given.last_start_offset, last_ms=given.last_ms
-            )
+            waiting[-1] = _joined(waiting[-1], given)
         else:
             waiting.append(given)
 
     def _count(self, given: Given, *, is_new_consumer: bool) -> None:
-        if (group := self._bound[given.connection]) in self.groups:
-            self.groups[group].gave(given, is_new_consumer=is_new_consumer)
+        if (group := self._bound[given.connection]) in self._groups:
+            self._groups[group].gave(given, is_new_consumer=is_new_consumer)
+            self._changed[group] = None
 
     def _bind(self, given: Given) -> bool:
         return self._bind_by_question(given) or self._bind_by_position(given)
@@ -143,16 +194,17 @@ class PartitionReaders:
         if len(fitting) > 1:
             for question in fitting:
                 question.is_ambiguous = True
-                if (progress := self.groups.get(question.fact.group)) is not None:
+                if (progress := self._groups.get(question.fact.group)) is not None:
                     progress.begin_anew(self.log_end)
-                    progress.limits.add("shared_client_id")
+                    progress.limits |= {"shared_client_id"}
+                    self._changed[progress.group] = None
         fitting[0].is_used = True
         self._set(given.connection, None if fitting[0].is_ambiguous else fitting[0].fact.group)
         return True
 
     def _bind_by_position(self, given: Given) -> bool:
         distances: list[tuple[int, str]] = []
-        for group, progress in self.groups.items():
+        for group, progress in self._groups.items():
             last, question = progress.last_given, self._questions.get((given.client_id, group, True))
             if last is None or last.client_id != given.client_id or (question is not None and question.left_ms < given.order_ms):
                 continue
@@ -166,7 +218,7 @@ class PartitionReaders:
         return bool(distances)
 
     def _bind_by_commit(self, waiting: deque[Given]) -> bool:
-        for group, progress in self.groups.items():
+        for group, progress in self._groups.items():
             commit = progress.last_commit
             if commit is None or not commit.is_commit or commit.client_id != waiting[0].client_id or not progress.is_ahead(commit.offset):
                 continue
@@ -179,6 +231,13 @@ class PartitionReaders:
         self._bound.pop(connection, None)
         self._bound[connection] = group
         _trim(self._bound, CONNECTIONS_MAX)
+
+
+def _joined(first: Given, second: Given) -> Given:
+    holes, is_vague = [*first.holes, *second.holes], first.is_vague or second.is_vague
+    if len(holes) > HOLES_MAX:
+        holes, is_vague = [(holes[0][0], holes[-1][1])], True
+    return second._replace(order_ms=first.order_ms, start_offset=first.start_offset, at_ms=first.at_ms, holes=holes, is_vague=is_vague)
 
 
 def _trim(entries: dict[Any, Any], size_max: int) -> None:

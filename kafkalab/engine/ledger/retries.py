@@ -1,11 +1,12 @@
 """Finds the retries among the batches that one client id has sent to one partition.
 
-A batch with a producer id is known by its sequence number. Others are compared record by record, because librdkafka puts the
-records of a retry into new batches. Equal records are one record sent twice only if the producer had a reason to send it again:
+A batch with a producer id is known by its first sequence number; see :mod:`~kafkalab.engine.ledger.renumbering`. Others are compared
+record by record, because librdkafka puts the records of a retry into new batches. Equal records are one record sent twice only if the
+producer had a reason to send it again:
 
 * after an error, or on another connection after no answer, key, value and headers must be equal. Timestamps may differ, since
   some clients set them anew;
-* on another connection after an unconfirmed success, or before a failed attempt that it has overtaken, the timestamp too.
+* on another connection after an unconfirmed success, or before an attempt that it has overtaken, the timestamp too.
 
 Reports of several brokers come in any order, so all attempts are matched anew when one arrives. Batches are decoded once, and only
 if one of these rules can apply to them.
@@ -20,6 +21,7 @@ from collections.abc import Hashable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.ledger.renumbering import NumberedBatch, first_names
 from kafkalab.engine.record.batch import read_header, records_of
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, ConnectionId
 
@@ -64,7 +66,7 @@ class DecodingAllowance:
 class Sent:
     """An attempt, and what has been read from its batch."""
 
-    __slots__ = ("attempt", "first_timestamp", "has_failed", "is_idempotent", "last_timestamp", "origin", "prints", "records")
+    __slots__ = ("attempt", "first_timestamp", "has_failed", "is_idempotent", "last_timestamp", "numbered", "origin", "prints", "records")
 
     def __init__(self, attempt: Attempt) -> None:
         header = read_header(attempt.batch)
@@ -75,8 +77,9 @@ class Sent:
         self.is_idempotent = header.producer_id >= 0
         self.prints: list[_Print | None] | None = None
         """One for each record, or one for an idempotent batch. None in it: the record belongs to a case that is closed."""
-        if self.is_idempotent:
-            self.prints = [((header.producer_id, header.producer_epoch, header.base_sequence), 0)]
+        self.numbered = NumberedBatch(attempt.batch) if self.is_idempotent else None
+        if self.numbered is not None:
+            self.prints = [(self.numbered.name, 0)]
         self.origin: tuple[ConnectionId, int, int, int] = (attempt.connection, attempt.number, 0, header.base_timestamp)
         """Where its last record was first seen: connection, request, position in the batch; and that record's timestamp."""
 
@@ -124,10 +127,10 @@ class Retries:
 
     def __init__(self) -> None:
         self._sent: dict[tuple[ConnectionId, int], Sent] = {}
-        self._records: list[_Record] = []
+        self._records: Sequence[_Record] = ()
         self.size_bytes = 0
         self.last_ms = 0.0
-        self.cases: list[FailedRun] = []
+        self.cases: tuple[FailedRun, ...] = ()
         """As of the last :meth:`match`. Further attempts can change them."""
         self.is_incomplete = False
         """A batch could not be compared, or was given up while its retry could still come."""
@@ -150,16 +153,16 @@ class Retries:
     def match(self, allowance: DecodingAllowance) -> None:
         """Work out the cases."""
         ordered = self._ordered()
-        self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not BatchFate.ACKNOWLEDGED for sent in ordered) else []
-        self.cases = list(_cases(self._records, ordered))
+        self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not BatchFate.ACKNOWLEDGED for sent in ordered) else ()
+        self.cases = tuple(_cases(self._records, ordered))
         self.has_broken = self.has_broken or _has_outlived_connection(ordered)
         self.size_bytes = sum(sent.size_bytes for sent in ordered)
 
     def close_settled(self) -> list[FailedRun]:
         """If matching has become dear, forget the oldest attempts up to the first that waits for a retry; returns their cases."""
-        ordered = self._ordered()
-        if sum(len(sent.prints or ()) for sent in ordered) <= SETTLED_PRINTS_MAX:
+        if sum(len(sent.prints or ()) for sent in self._sent.values()) <= SETTLED_PRINTS_MAX:
             return []
+        ordered = self._ordered()
         waiting = {record[0][0] for record in self._records if record[-1][0].has_failed}
         return self._close(ordered, next((at for at, sent in enumerate(ordered) if sent in waiting), len(ordered)))
 
@@ -182,18 +185,19 @@ class Retries:
         for sent in old:
             del self._sent[sent.attempt.connection, sent.attempt.number]
             self.size_bytes -= sent.size_bytes
-        self.cases = list(_cases(self._records, ordered))
+        self.cases = tuple(_cases(self._records, ordered))
         return list(_cases(closed, ordered))
 
     def _ordered(self) -> list[Sent]:
         return sorted(self._sent.values(), key=_order)
 
-    def _link(self, ordered: Sequence[Sent], allowance: DecodingAllowance) -> list[_Record]:
+    def _link(self, ordered: Sequence[Sent], allowance: DecodingAllowance) -> Sequence[_Record]:
         """The records that were sent more than once, or have failed."""
         everywhere, troubled = _Timestamps(ordered), _Timestamps([one for one in ordered if one.attempt.fate is not BatchFate.ACKNOWLEDGED])
         failed: _Waiting = {}
         succeeded: _Waiting = {}
         records: list[_Record] = []
+        _restore_names(ordered)
         for sent in ordered:
             is_unconfirmed = sent.attempt.fate is BatchFate.UNCONFIRMED
             if not (sent.has_failed or failed or troubled.overlap(sent) or (is_unconfirmed and everywhere.overlap(sent))):
@@ -219,11 +223,20 @@ class Retries:
                 by_connection.setdefault(sent.attempt.connection, deque()).append(record)
             if found:
                 sent.origin = _origin(found[-1][1])
-        return [record for record in records if len(record) > 1 or record[0][0].has_failed]
+        return tuple(record for record in records if len(record) > 1 or record[0][0].has_failed)
 
 
 def _order(sent: Sent) -> tuple[float, ConnectionId, int]:
     return sent.attempt[:3]
+
+
+def _restore_names(ordered: Sequence[Sent]) -> None:
+    """Give all attempts of an idempotent batch the print of the first."""
+    batches = {sent: sent.numbered for sent in ordered if sent.numbered is not None and sent.prints != [None]}
+    answered = {batch.name for sent, batch in batches.items() if sent.attempt.fate is BatchFate.ACKNOWLEDGED}
+    first = first_names(batches.values(), answered)
+    for sent, batch in batches.items():
+        sent.prints = [(first.get(batch.name, batch.name), 0)]
 
 
 def _may_have_met_last_leader(sent: Sent, leader_since_ms: float) -> bool:
@@ -262,12 +275,12 @@ def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
     """Remove and return the oldest equal record that this batch can repeat."""
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
-        fate = queue[0][-1][0].attempt.fate
-        if sent.is_idempotent or fate is BatchFate.ERROR:
+        last = queue[0][-1][0].attempt
+        if sent.is_idempotent or last.fate is BatchFate.ERROR:
             can_repeat = True
         else:
             # A client gives a connection up before it repeats what had no answer there.
-            can_repeat = connection != sent.attempt.connection and (fate is not BatchFate.ACKNOWLEDGED or sent.has_failed)
+            can_repeat = connection != sent.attempt.connection and (last.fate is not BatchFate.ACKNOWLEDGED or _is_overtaken(sent, last))
         if can_repeat:
             record = queue.popleft()
             if not queue:
@@ -276,6 +289,11 @@ def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
                     del waiting[key]
             return record
     return None
+
+
+def _is_overtaken(sent: Sent, success: Attempt) -> bool:
+    """Whether a batch can be the first attempt of an earlier success: a paused or deposed leader gets to it after the retry."""
+    return sent.has_failed or (sent.attempt.fate is BatchFate.UNCONFIRMED and sent.attempt.leader_epoch < success.leader_epoch)
 
 
 def _origin(record: _Record) -> tuple[ConnectionId, int, int, int]:

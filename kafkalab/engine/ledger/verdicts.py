@@ -22,7 +22,7 @@ class CaseVerdict(NamedTuple):
 
 
 def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
-    """Judge a case. The copies of an idempotent batch have one position."""
+    """Judge a case. The copies of an idempotent batch that a leader has recognized have one position."""
     positions: dict[tuple[int, int], Copy] = {}
     for copy in case.copies:
         if copy.offset >= 0:
@@ -30,8 +30,8 @@ def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
     present = sorted((copy for position, copy in positions.items() if lineage.has(*position)), key=lambda copy: copy.offset)
     reported = [copy for copy in case.copies if copy.attempt.fate in (BatchFate.ACKNOWLEDGED, BatchFate.UNCONFIRMED)]
     heard = {_position(copy) for copy in reported if copy.attempt.fate is BatchFate.ACKNOWLEDGED}
-    if reported and not _was_repeated(reported[-1].attempt, case):
-        heard.add(_position(reported[-1]))
+    if reported and not _was_repeated((last := max(reported, key=_sending_order)).attempt, case):
+        heard.add(_position(last))
     counted = sorted({_position(copy) for copy in reported})
     lost = max(heard) if heard and not present else None
     failure = next((copy.attempt for copy in case.copies if copy.attempt.fate is not BatchFate.ACKNOWLEDGED), case.copies[0].attempt)
@@ -53,12 +53,18 @@ def judge(case: FailedRun, lineage: Lineage) -> CaseVerdict:
     )
 
 
+def _sending_order(copy: Copy) -> tuple[int, float, int]:
+    """A producer goes on to later leaders and newer connections. Brokers may get to its attempts in another order."""
+    attempt = copy.attempt
+    return attempt.leader_epoch, attempt.connection[2], attempt.number
+
+
 def _was_repeated(success: Attempt, case: FailedRun) -> bool:
-    """Whether the producer has connected anew to send the records again.
+    """Whether the producer has connected anew, or gone to a later leader, to send the records again.
 
     A later failure on an older connection is the first attempt, which its retry has overtaken.
     """
-    return any(copy.attempt.connection[2] > success.order_ms for copy in case.copies)
+    return any(copy.attempt.connection[2] > success.order_ms or copy.attempt.leader_epoch > success.leader_epoch for copy in case.copies)
 
 
 def joined(entries: Iterable[LedgerEntry]) -> list[LedgerEntry]:

@@ -2,25 +2,24 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
 from kafkalab.engine.ledger.lineage import Lineage
 from kafkalab.engine.ledger.retries import FailedRun, Retries
 from kafkalab.engine.ledger.spans import Spans, without
+from kafkalab.engine.ledger.totals import TopicTotals
 from kafkalab.engine.ledger.verdicts import joined, judge
-from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerLimit, LedgerStep
+from kafkalab.engine.telemetry.ledger import LedgerCause, LedgerEntry, LedgerStep
 from kafkalab.engine.telemetry.ledger_reports import LogPlace, WrittenRuns
 
 STREAMS_MAX: Final = 256
 CASES_MAX: Final = 1_000
 """Of one partition. Older ones stay in the counts as they were last judged."""
 
-Tally = Counter[tuple[str, str]]
-"""Records by client id and name of the count."""
-_Ranges = defaultdict[tuple[str, int], list[tuple[int, int]]]
+_Ranges = dict[tuple[str, int], list[tuple[int, int]]]
 """By client id and leader epoch."""
 
 
@@ -38,23 +37,22 @@ class _Stream:
 
 
 class PartitionWrites:
-    """Call :meth:`settle` before reading the attributes."""
+    """Call :meth:`settle` before reading the entries or the topic's totals."""
 
-    def __init__(self, place: LogPlace, lineage: Lineage) -> None:
+    def __init__(self, place: LogPlace, lineage: Lineage, totals: TopicTotals) -> None:
         self.retries: dict[str, Retries] = {}
-        self.tally: Tally = Counter()
-        self.entries: list[LedgerEntry] = []
-        self.limits: set[tuple[str, LedgerLimit]] = set()
+        self.entries: Sequence[LedgerEntry] = ()
+        self.limits = totals.limits
         self.is_shaken = False
         """Something has happened that can change more than the number of acknowledged records."""
         self._place = place
         self._lineage = lineage
         self._streams: dict[tuple[str, int, int], _Stream] = {}
-        self._cases: list[FailedRun] = []
-        self._final: Tally = Counter()
-        """The counts that no judgement changes."""
-        self._judged: Tally = Counter()
-        self._unheard: _Ranges = defaultdict(list)
+        self._cases: tuple[FailedRun, ...] = ()
+        self._tally = totals.written
+        self._judged: Mapping[tuple[str, str], int] = {}
+        """What the last judgement has added to the tally. The next one takes it back."""
+        self._unheard: _Ranges = {}
         self._forgotten_ends: dict[str, int] = {}
 
     @property
@@ -72,7 +70,7 @@ class PartitionWrites:
         if len(stream.spans) > spans_max:
             stream.spans.shrink(spans_max)
         if written.acks:
-            self._final[stream.client_id, "acknowledged"] += added
+            self._tally[stream.client_id, "acknowledged"] += added
         else:
             self.limits.add((stream.client_id, "acks_0"))
         self.is_shaken |= not written.acks or stream.spans.end > self._lineage.kept_end(stream.leader_epoch)
@@ -82,23 +80,25 @@ class PartitionWrites:
     def _forget_stream(self) -> None:
         key, stream = min(self._streams.items(), key=lambda item: item[1].last_ms)
         for entry in self._entries_of(stream, ()):
-            self._final[stream.client_id, entry.kind] += entry.records
+            self._tally[stream.client_id, entry.kind] += entry.records
         self._forgotten_ends[stream.client_id] = max(self._forgotten_ends.get(stream.client_id, 0), stream.spans.end)
         del self._streams[key]
         self.is_shaken = True
 
-    def close(self, cases: list[FailedRun]) -> None:
+    def close(self, cases: Sequence[FailedRun]) -> None:
         """Keep cases that no further attempt changes."""
-        self._cases += cases
+        if not cases:
+            return
+        self._cases = (*self._cases, *cases)
         for case in self._cases[:-CASES_MAX]:
             verdict, client_id = judge(case, self._lineage), case.copies[0].attempt.client_id
-            self._final[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
-            self._final[client_id, "lost"] -= case.records * len(verdict.excused)
+            self._tally[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
+            self._tally[client_id, "lost"] -= case.records * len(verdict.excused)
             for entry in verdict.entries:
-                self._final[client_id, entry.kind] += entry.records
+                self._tally[client_id, entry.kind] += entry.records
             self._forgotten_ends[client_id] = max(self._forgotten_ends.get(client_id, 0), *(copy.offset + 1 for copy in case.copies))
-        del self._cases[:-CASES_MAX]
-        self.is_shaken |= bool(cases)
+        self._cases = self._cases[-CASES_MAX:]
+        self.is_shaken = True
 
     def new_leader(self) -> None:
         """The lineage has changed."""
@@ -110,8 +110,6 @@ class PartitionWrites:
         if self.is_shaken:
             self.is_shaken = False
             self._judge()
-        self.tally = self._final.copy()
-        self.tally.update(self._judged)
 
     def acknowledged(self) -> Iterator[tuple[str, int, int]]:
         """Client id, start and end of each acknowledged range that is still known."""
@@ -123,20 +121,24 @@ class PartitionWrites:
 
     def _judge(self) -> None:
         entries: list[LedgerEntry] = []
-        excused: _Ranges = defaultdict(list)
-        self._judged, self._unheard = Counter(), defaultdict(list)
+        excused: _Ranges = {}
+        judged: Counter[tuple[str, str]] = Counter()
+        self._unheard = {}
         for case in (*self._cases, *(case for retries in self.retries.values() for case in retries.cases)):
             verdict, client_id = judge(case, self._lineage), case.copies[0].attempt.client_id
             entries += verdict.entries
-            self._judged[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
+            judged[client_id, "acknowledged"] -= case.records * len(verdict.unheard)
             for ranges, positions in ((excused, verdict.excused), (self._unheard, verdict.unheard)):
                 for epoch, offset in positions:
-                    ranges[client_id, epoch].append((offset, offset + case.records))
-        self.entries = joined(entries)
+                    ranges.setdefault((client_id, epoch), []).append((offset, offset + case.records))
+        entries = joined(entries)
         for stream in self._streams.values():
-            self.entries += self._entries_of(stream, tuple(sorted(excused.get((stream.client_id, stream.leader_epoch), ()))))
-        for entry in self.entries:
-            self._judged[entry.client_id, entry.kind] += entry.records
+            entries += self._entries_of(stream, tuple(sorted(excused.get((stream.client_id, stream.leader_epoch), ()))))
+        for entry in entries:
+            judged[entry.client_id, entry.kind] += entry.records
+        self._tally.subtract(self._judged)
+        self._tally.update(judged)
+        self.entries, self._judged = tuple(entries), dict(judged)
 
     def _entries_of(self, stream: _Stream, excused: tuple[tuple[int, int], ...]) -> Iterator[LedgerEntry]:
         spans, cut = stream.spans, self._lineage.kept_end(stream.leader_epoch)

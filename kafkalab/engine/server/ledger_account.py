@@ -8,14 +8,15 @@ on a new connection, or to a new leader.
 from __future__ import annotations
 
 import uuid
+from bisect import bisect_right
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, Final, Protocol, cast
+from operator import itemgetter
+from typing import Any, Final, Protocol, TypeAlias
 
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS
-from kafkalab.engine.log.disk.region import FileRegion
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.record.batch import HEADER_BYTES, MAGIC, read_header
 from kafkalab.engine.replica.delayed_produce import ProduceResult, StoredBatch
@@ -45,10 +46,12 @@ WATCHED_UNIT_BITS: Final = 14
 """Reported where retries are likely. A batch counts once more for each 16 KiB, so these are about 8 MiB."""
 
 _PRODUCE: Final = ApiKey.PRODUCE
+_FETCH: Final = ApiKey.FETCH
 _Answer = tuple[int, int, float, Sequence[ProduceResult]]
 """The connection's bytes up to its end, the number of its request, its time, and its results."""
-_Fetched = tuple[int, float, list[tuple[HostedPartition, int, int, int]]]
-"""Bytes and time as above, and each partition with its leader epoch and the start and end of the records."""
+_FetchResults: TypeAlias = "tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]"
+_Fetched = tuple[int, float, HostedPartition, int, int, int, Sequence[tuple[int, int]] | None]
+"""Bytes and time as above, a partition with its leader epoch, the start and end of the records, and their holes if they are known."""
 
 
 class AccountedConnection(SendingConnection, Protocol):
@@ -77,6 +80,19 @@ class _WriteLane:
         self.watch = watch
         self.runs: list[int] = []
         self.end = -1
+
+
+class _ReadRun:
+    """Consecutive fetches of a partition in one leader epoch."""
+
+    __slots__ = ("at_ms", "end", "holes", "is_vague", "last_ms", "last_start", "leader_epoch", "start")
+
+    def __init__(self, leader_epoch: int, start: int, at_ms: float) -> None:
+        self.leader_epoch = leader_epoch
+        self.start = self.last_start = self.end = start
+        self.at_ms = self.last_ms = at_ms
+        self.holes: list[tuple[int, int]] = []
+        self.is_vague = False
 
 
 class LedgerAccount:
@@ -119,10 +135,10 @@ class LedgerAccount:
             answers.append((stats.bytes_out, stats.requests, self._connection.last_active_ms, results))
             if len(answers) >= self._fold_at_count or stats.bytes_in >= self._fold_at_bytes:
                 self._fold()
-        elif ctx.api_key is ApiKey.FETCH:
+        elif ctx.api_key is _FETCH:
             if ctx.fetched is None or not is_written or ctx.client_id.startswith(OWN_CLIENT_PREFIXES):
                 return
-            self._note_fetch(*ctx.fetched, body if has_errors else {})
+            self._note_fetch(self._without_errors(ctx.fetched, body) if has_errors else ctx.fetched)
         elif isinstance(body, Mapping) and ctx.request is not None:
             self._note_groups(ctx, body)
         if not self.is_changed:
@@ -179,7 +195,9 @@ class LedgerAccount:
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
-        return bool(self._answers or self._last_answers or self._fetches)
+        # A closed connection works off its requests, and only the open ones are looked at when the node is killed.
+        is_at_work = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
+        return is_at_work or bool(self._answers or self._last_answers or self._fetches)
 
     def _maybe_detach(self) -> None:
         """Without the cycle, connection and account are freed at once."""
@@ -351,44 +369,64 @@ class LedgerAccount:
 
     # --- reads -----------------------------------------------------------------------------------
 
-    def _note_fetch(self, items: Sequence[FetchItem], results: Sequence[PartitionResponse | None], with_errors: Mapping[str, Any]) -> None:
+    def _without_errors(self, fetched: _FetchResults, body: Mapping[str, Any]) -> _FetchResults:
         """A rule may have put errors in the place of records."""
-        if with_errors.get("error_code"):
-            return
-        failed = self._errors(with_errors, "partitions", "partition_index") if with_errors else ()
-        found = []
-        for item, result in zip(items, results, strict=True):
-            if result is not None and (records := result["records"]) and item.key not in failed:
-                partition = self._draft.partition(item.key)
-                if partition is None or item.key[0] in INTERNAL_TOPICS:
-                    continue
-                try:
-                    end_offset = partition.log.end_of_read(item.fetch_offset, cast("bytes | FileRegion", records))
-                except (ApiError, OSError):
-                    continue  # The next read finds the same, and reports it.
-                found.append((partition, partition.leader_epoch, item.fetch_offset, end_offset))
-        self._fetches.append((self._stats.bytes_out, self._connection.last_active_ms, found))
+        if body.get("error_code"):
+            return (), ()
+        items, results = fetched
+        failed = self._errors(body, "partitions", "partition_index")
+        return items, [None if item.key in failed else result for item, result in zip(items, results, strict=True)]
+
+    def _note_fetch(self, fetched: _FetchResults) -> None:
+        items, results = fetched
+        draft, index = self._draft, -1
+        # With zip, a fetch of one partition takes 1 % longer.
+        for result in results:
+            index += 1
+            if result is None or not (records := result["records"]):
+                continue
+            item = items[index]
+            partition = draft.partition(item.key)
+            if partition is None:
+                continue
+            log, start, aborted = partition.log, item.fetch_offset, result["aborted_transactions"]
+            try:
+                end = log.end_of_read(start, records)  # type: ignore[arg-type]
+                holes = draft.hole_finder.find(log, start, end, aborted or ()) if aborted or start < (log.first_dirty_offset or 0) else ()
+            except (ApiError, OSError):
+                continue  # The next read finds the same, and reports it.
+            self._fetches.append(
+                (self._stats.bytes_out, self._connection.last_active_ms, partition, partition.leader_epoch, start, end, holes)
+            )
 
     def _collect_fetches(self, *, is_over: bool) -> None:
         if not self._fetches:
             return
-        delivered, wall_offset_ms = self._connection.receipt.delivered_bytes(self._connection), self._draft.wall_offset_ms()
-        runs: list[list[Any]] = []
-        newest: dict[HostedPartition, list[Any]] = {}
-        for sent, at_ms, found in self._fetches:
-            for partition, leader_epoch, start, end in found if sent <= delivered else ():
-                run = newest.get(partition)
-                if run is not None and run[4] == start and run[2] == leader_epoch:
-                    run[4:] = end, start, at_ms
-                else:
-                    newest[partition] = [at_ms, partition, leader_epoch, start, end, start, at_ms]
-                    runs.append(newest[partition])
-        self._fetches = [] if is_over else [fetch for fetch in self._fetches if fetch[0] > delivered]
-        for at_ms, partition, leader_epoch, start, end, last_start, last_ms in runs:
-            times = (at_ms + wall_offset_ms, last_ms + wall_offset_ms)
-            self._draft.given.append(
-                Given(at_ms, self._id, place_of(partition), self._connection.client_id, leader_epoch, start, end, last_start, *times)
-            )
+        fetches, delivered = self._fetches, self._connection.receipt.delivered_bytes(self._connection)
+        count = bisect_right(fetches, delivered, key=itemgetter(0))
+        self._fetches = [] if is_over else fetches[count:]
+        runs: dict[HostedPartition, _ReadRun] = {}
+        for _, at_ms, partition, leader_epoch, start, end, holes in fetches[:count]:
+            run = runs.get(partition)
+            if run is None or run.end != start or run.leader_epoch != leader_epoch:
+                if run is not None:
+                    self._report_run(partition, run)
+                run = runs[partition] = _ReadRun(leader_epoch, start, at_ms)
+            run.last_start, run.end, run.last_ms = start, end, at_ms
+            if holes is None:
+                run.holes.append((start, end))
+                run.is_vague = True
+            elif holes:
+                run.holes += holes
+        for partition, run in runs.items():
+            self._report_run(partition, run)
+
+    def _report_run(self, partition: HostedPartition, run: _ReadRun) -> None:
+        client_id, wall_offset_ms = self._connection.client_id, self._draft.wall_offset_ms()
+        if partition.topic_partition.topic not in INTERNAL_TOPICS:
+            facts = (place_of(partition), client_id, run.leader_epoch, run.start, run.end, run.last_start)
+            times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)
+            self._draft.given.append(Given(run.at_ms, self._id, *facts, *times, run.holes, run.is_vague))
 
     def _note_groups(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
         if ctx.api_key is ApiKey.DELETE_GROUPS:

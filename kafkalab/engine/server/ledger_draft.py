@@ -7,6 +7,7 @@ from typing import Final
 
 from kafkalab.engine.record.batch import HEADER_BYTES, read_header
 from kafkalab.engine.replica.delayed_produce import NamedPartition
+from kafkalab.engine.replica.fetched_holes import HoleFinder
 from kafkalab.engine.replica.partition import HostedPartition
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.telemetry.ledger_reports import Attempt, ConnectionId, Given, GroupOffset, LeaderBounds, LogPlace, WrittenRuns
@@ -36,6 +37,7 @@ class ReportDraft:
     def _begin_report(self) -> None:
         self.written: list[WrittenRuns] = []
         self.given: list[Given] = []
+        self.hole_finder = HoleFinder()
         self.group_offsets: dict[object, GroupOffset] = {}
         """Of a group's commits for a partition only the last one is reported."""
         self.left: list[tuple[ConnectionId, float]] = []

@@ -93,6 +93,10 @@ class Given(NamedTuple):
     """Of the last of these fetches, which the consumer repeats if the connection breaks."""
     at_ms: float
     last_ms: float
+    holes: Sequence[tuple[int, int]] = ()
+    """Start and end of the ranges in which the consumer got no records, in their order. Transaction markers need not be among them."""
+    is_vague: bool = False
+    """Some of the holes may have records."""
 
 
 class GroupOffset(NamedTuple):

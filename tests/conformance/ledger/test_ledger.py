@@ -14,6 +14,7 @@ import pytest
 
 from kafkalab import HostError, Lab, TopicLedger
 from kafkalab.cli.orders import obey
+from kafkalab.engine.capture.sent_records import request_of
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.remote.remote_host import RemoteClusterHost
 from kafkalab.engine.record.batch import Record, build_batch
@@ -95,6 +96,22 @@ def test_the_success_of_a_later_sequence_number_stands_for_a_retry(lab: Lab, top
         assert summary(lab.ledger(topic)) == expected
 
 
+@pytest.mark.parametrize("fault", [{"close": True, "after_work": True}, {"error": "REQUEST_TIMED_OUT", "after_work": True}])
+@pytest.mark.thorough
+def test_the_chain_of_a_duplicate_leads_to_the_failed_request_and_to_its_retry(fault: dict[str, Any]) -> None:
+    with Lab(brokers=1, controllers=1, config=TEST_SETTINGS) as lab:
+        lab.create_topic("orders", partitions=1)
+        lab.add_rule("Produce", after=1, times=1, **fault)
+        for values in ((b"a", b"b"), (b"b", b"c")):
+            with Wire(lab.bootstrap_servers, "shop") as wire, suppress(ConnectionError):
+                for value in values:
+                    wire.send(produce("orders", value))
+                    wire.receive()
+        marks = [step.request for step in lab.why(lab.ledger("orders").duplicated.entries[0]).steps if step.request]
+        rows = lab.requests("Produce")
+        assert [[rows.index(row) for row in request_of(rows, mark)] for mark in marks] == [[1], [2]]
+
+
 @pytest.mark.thorough
 def test_an_answer_that_a_link_delivers_after_the_client_has_given_up_is_taken_back_by_the_retry(lab: Lab, topic: str) -> None:
     with Wire(lab.bootstrap_servers, "shop") as wire:
@@ -152,6 +169,26 @@ def test_transaction_markers_are_no_records(lab: Lab, topic: str) -> None:
     assert (summary(lab.ledger(topic)), lab.ledger(topic).groups[topic].fetched_again) == ((1, 0, 0, 0, 0), 0)
 
 
+@pytest.mark.thorough
+def test_aborted_records_and_the_gaps_of_compaction_are_not_fetched_again(lab: Lab, topic: str) -> None:
+    producer = confluent.Producer({"bootstrap.servers": lab.bootstrap_servers, "transactional.id": topic, "log_level": 0})
+    producer.init_transactions(120)
+    for end, keys in ((producer.abort_transaction, "xy"), (producer.commit_transaction, "abaab")):
+        producer.begin_transaction()
+        for key in keys:
+            producer.produce(topic, b"order", key=key)
+        producer.flush(120)
+        end(120)
+    wait_for(lambda: read(lab, topic, "waiting"), "the transaction's marker")
+    assert [len(read(lab, topic, topic)) for _ in range(2)] == [5, 5]
+    assert str(lab.ledger(topic).groups[topic].fetched_again) == "5"
+    lab.alter_topic(topic, {"cleanup.policy": "compact"})
+    lab.roll_log(topic)
+    lab.clean_log(topic)
+    assert len(read(lab, topic, topic)) == 2
+    assert str(lab.ledger(topic).groups[topic].fetched_again) == "7"
+
+
 def test_a_deleted_topic_and_a_cleared_ledger_begin_anew(lab: Lab, topic: str) -> None:
     for begin_anew in (lab.clear_ledger, lambda: (lab.delete_topic(topic), lab.create_topic(topic, partitions=1))):
         with Wire(lab.bootstrap_servers, "shop") as wire:
@@ -177,6 +214,23 @@ def test_a_power_loss_loses_what_was_acknowledged_until_then(isolation: Any, cap
         lost = wait_for(lambda: lab.ledger("orders").lost or None, "the broker's next leader epoch")
         assert (str(lost), lost.entries[0].cause) == ("5", "not_on_disk")
     assert "orders-0: 5 acknowledged records lost: broker 1 had not written them to its disk" in caplog.text
+
+
+@pytest.mark.thorough
+def test_a_kill_finds_the_request_that_a_closed_connection_works_on() -> None:
+    config = {**TEST_SETTINGS, "broker.session.timeout.ms": 600_000, "replica.lag.time.max.ms": 600_000}
+    with Lab(brokers=2, controllers=1, config=config) as lab:
+        lab.create_topic("orders", partitions=1, replication_factor=2)
+        leader = lab.describe().leader("orders", 0)
+        lab.pause(3 - leader)
+        with Wire(lab.describe().node(leader).address, "shop") as wire:
+            for value, timeout_ms in ((b"a", 300), (b"b", 600_000)):
+                api_key, version, body = produce("orders", value, acks=-1)
+                wire.send((api_key, version, {**body, "timeout": timeout_ms}))
+        wait_for(lambda: lab.describe().partition("orders", 0).log_end_offsets.get(leader) == 2, "the second append")
+        lab.kill(leader)
+        assert lab.ledger("orders").in_doubt.offsets == [(0, 0), (0, 1)]
+        lab.resume(3 - leader)
 
 
 @pytest.mark.thorough

@@ -9,7 +9,8 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.ledger import ledger as core
-from kafkalab.engine.ledger import retries, writes
+from kafkalab.engine.ledger import readers, retries, writes
+from kafkalab.engine.ledger.progress import GroupProgress
 from kafkalab.engine.ledger.statement import TopicLedger
 from kafkalab.engine.record.batch import HEADER_BYTES, Record, build_batch
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerKey, LedgerStep, RecordsLost
@@ -49,6 +50,7 @@ class Brokers:
     ) -> Attempt:
         timestamp = batch.pop("timestamp", 5)
         data = build_batch([Record(index, timestamp, None, value.encode(), ()) for index, value in enumerate(values)], **batch)
+        data = data[:HEADER_BYTES] if "producer_id" in batch else data
         at_ms = self.now_ms if at_ms is None else at_ms
         error = "REQUEST_TIMED_OUT" if fate is BatchFate.ERROR else ""
         return Attempt(at_ms, (1, connection, 0.0), int(self.now_ms), PLACE, "shop", 1, fate, error, epoch, offset, at_ms, at_ms, data)
@@ -62,9 +64,11 @@ class Brokers:
     def ask(self, offset: int, group: str = "billing", client: str = "app", *, is_commit: bool = False) -> None:
         self.report(2, group_offsets=[GroupOffset(self.now_ms, (2, 1, 0.0), PLACE, client, group, offset, is_commit, self.now_ms)])
 
-    def give(self, start: int, end: int, *, connection: int = 1, epoch: int = 0, client: str = "app", at_ms: float | None = None) -> None:
+    def give(
+        self, start: int, end: int, *, connection: int = 1, epoch: int = 0, client: str = "app", at_ms: float | None = None, **more: Any
+    ) -> None:
         at_ms = self.now_ms if at_ms is None else at_ms
-        self.report(given=[Given(at_ms, (1, connection, 0.0), PLACE, client, epoch, start, end, start, at_ms, at_ms)])
+        self.report(given=[Given(at_ms, (1, connection, 0.0), PLACE, client, epoch, start, end, start, at_ms, at_ms, **more)])
 
     def summary(self) -> tuple[int, ...]:
         counts = self.counts
@@ -235,6 +239,53 @@ def test_an_idempotent_retry_is_one_record(brokers: Brokers, first: BatchFate) -
     assert brokers.summary() == (4, 0, 0, 0, 0)
 
 
+@pytest.mark.parametrize("first", [BatchFate.NO_ANSWER, BatchFate.ERROR, BatchFate.UNCONFIRMED])
+def test_an_idempotent_batch_stays_one_record_under_a_new_producer_epoch(brokers: Brokers, first: BatchFate) -> None:
+    brokers.send("ab", 7, first, producer_id=4, producer_epoch=0, base_sequence=7)
+    brokers.lead(2, 1, [(0, 0)], 3)
+    brokers.send("ab", 3, connection=2, epoch=1, producer_id=4, producer_epoch=1, base_sequence=0)
+    assert brokers.summary() == (2, 0, 0, 0, 0)
+    brokers.lead(1, 2, [(0, 0)], 9)
+    assert brokers.summary() == (2, 0, 0, 0, 0)
+    brokers.lead(2, 3, [(0, 0)], 3)
+    assert brokers.counts.lost.offsets == [(0, 3), (0, 4)]
+
+
+@pytest.mark.parametrize(
+    ("first", "values", "second", "expected"),
+    [
+        (BatchFate.NO_ANSWER, "ab", {}, (2, 0, 2, 0, 0)),
+        (BatchFate.NO_ANSWER, "ac", {}, (2, 0, 0, 0, 2)),
+        (BatchFate.NO_ANSWER, "ab", {"producer_epoch": 0, "base_sequence": 2}, (2, 0, 0, 0, 2)),
+        (BatchFate.NO_ANSWER, "ab", {"producer_id": 5}, (2, 0, 0, 0, 2)),
+        (BatchFate.NO_ANSWER, "ab", {"transactional": True}, (2, 0, 0, 0, 2)),
+        (BatchFate.ACKNOWLEDGED, "ab", {}, (4, 0, 0, 0, 0)),
+    ],
+    ids=["resent", "other records", "same epoch", "other producer", "next transaction", "answered"],
+)
+def test_only_the_same_unanswered_records_are_a_retry_under_a_new_producer_epoch(
+    brokers: Brokers, first: BatchFate, values: str, second: dict[str, int], expected: tuple[int, ...]
+) -> None:
+    brokers.send("ab", 0, first, producer_id=4, producer_epoch=0, base_sequence=0)
+    brokers.send(values, 2, BatchFate.UNCONFIRMED, connection=2, **{"producer_id": 4, "producer_epoch": 1, "base_sequence": 0, **second})
+    assert brokers.summary() == expected
+
+
+@pytest.mark.parametrize("retry", [BatchFate.ACKNOWLEDGED, BatchFate.UNCONFIRMED])
+def test_the_answer_of_a_deposed_leader_that_comes_after_the_retrys_is_the_unread_one(brokers: Brokers, retry: BatchFate) -> None:
+    brokers.lead(2, 1, [(0, 0)], 20)
+    brokers.send("a", 95, retry, connection=2, epoch=1)
+    brokers.send("a", 21, BatchFate.UNCONFIRMED)
+    assert (brokers.summary(), brokers.counts.acknowledged.offsets) == ((1, 0, 0, 0, 0), [(0, 95)])
+
+
+def test_a_success_was_not_read_if_the_records_have_gone_to_a_later_leader(brokers: Brokers) -> None:
+    brokers.send("a", 0, BatchFate.UNCONFIRMED)
+    brokers.lead(2, 1, [], 0)
+    brokers.send("a", 0, BatchFate.NO_ANSWER, connection=2, epoch=1)
+    assert brokers.summary() == (0, 0, 0, 0, 1)
+
+
 def test_new_records_in_the_batch_of_one_retry_overtake_the_next_retry(brokers: Brokers) -> None:
     for values in ("a", "b"):
         brokers.send(values, -1, BatchFate.ERROR)
@@ -337,6 +388,52 @@ def test_a_consumer_is_followed_to_a_new_leader_whose_offsets_are_new_records(br
     assert brokers.group() == (0, 0)
 
 
+def test_records_that_a_second_unclean_election_brings_back_were_given_before(brokers: Brokers) -> None:
+    brokers.write(0, 10)
+    brokers.ask(-1)
+    brokers.give(0, 10)
+    brokers.ask(10, is_commit=True)
+    brokers.lead(2, 1, [(0, 0)], 4)
+    brokers.lead(1, 2, [(0, 0)], 8)
+    assert brokers.group() == (0, 0)
+    brokers.lead(3, 3, [(0, 0)], 10)
+    brokers.ask(3)
+    brokers.give(3, 10, connection=2, epoch=3)
+    assert brokers.group() == (7, 0)
+
+
+@pytest.mark.parametrize(
+    ("is_vague", "holes_max", "expected"),
+    [(False, 3, "7"), (True, 3, "at least 7"), (False, 2, "at least 1")],
+    ids=["exact", "vague", "many"],
+)
+def test_only_records_are_fetched_again(
+    brokers: Brokers, monkeypatch: pytest.MonkeyPatch, is_vague: bool, holes_max: int, expected: str
+) -> None:
+    monkeypatch.setattr(readers, "HOLES_MAX", holes_max)
+    brokers.report(markers=[(PLACE, 3), (PLACE, 9)])
+    brokers.ask(-1)
+    brokers.give(0, 20)
+    brokers.give(1, 10, connection=2, at_ms=50, holes=[(2, 6)])
+    brokers.give(10, 30, connection=2, at_ms=51, holes=[(10, 12), (15, 25)], is_vague=is_vague)
+    brokers.ask(1)
+    assert str(brokers.counts.groups["billing"].fetched_again) == expected
+
+
+def test_a_record_that_is_next_in_line_is_not_skipped(brokers: Brokers) -> None:
+    """The log has lost its tail and has grown to the committed offset again, so the next consumer is given nothing."""
+    brokers.write(0, 20)
+    brokers.ask(-1)
+    brokers.give(0, 20)
+    brokers.ask(20, is_commit=True)
+    brokers.lead(1, 1, [(0, 0)], 8)
+    brokers.write(8, 20, epoch=1)
+    brokers.ask(20)
+    assert brokers.group() == (0, 12)
+    brokers.ask(19, is_commit=True)
+    assert brokers.group() == (0, 11)
+
+
 def test_the_coordinator_may_report_after_the_leader(brokers: Brokers) -> None:
     brokers.give(0, 10, at_ms=50)
     brokers.give(5, 10, at_ms=51)
@@ -384,6 +481,20 @@ def test_groups_with_one_client_id_are_not_blamed_for_each_other(brokers: Broker
     brokers.give(5, 30, connection=3)
     assert brokers.group("billing") == brokers.group("shipping") == (0, 0)
     assert brokers.counts.groups["billing"].skipped.is_lower_bound
+
+
+def test_only_the_groups_whose_counts_can_change_are_counted_again(brokers: Brokers, monkeypatch: pytest.MonkeyPatch) -> None:
+    brokers.write(0, 10)
+    for group, offset in (("billing", 5), ("shipping", 10), ("audit", 10), ("audit", 12)):
+        brokers.ask(offset, group, is_commit=True)
+    counted: list[str] = []
+    counts = GroupProgress.counts
+    monkeypatch.setattr(GroupProgress, "counts", lambda self, log_end: counted.append(self.group) or counts(self, log_end))
+    brokers.ask(4, is_commit=True)
+    brokers.write(10, 20)
+    assert (counted, brokers.group("audit")) == (["billing", "audit"], (0, 2))
+    brokers.report(deleted_groups=["audit"])
+    assert list(brokers.counts.groups) == ["billing", "shipping"]
 
 
 def test_clearing_removes_all_levels(brokers: Brokers) -> None:

@@ -1,0 +1,66 @@
+"""Recognizes an idempotent batch that its producer has sent again under a new producer epoch.
+
+After OUT_OF_ORDER_SEQUENCE_NUMBER or an expired batch, a producer raises its epoch and numbers its unanswered batches anew (KIP-360).
+Brokers report only the headers of idempotent batches. That is enough to compare their records, because a CRC is linear.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Collection, Hashable, Mapping
+from typing import NamedTuple
+
+from crc32c import crc32c
+
+from kafkalab.engine.record.batch import CRC_START, HEADER_BYTES, read_header
+
+
+class BatchName(NamedTuple):
+    """What a broker knows an idempotent batch by."""
+
+    producer_id: int
+    producer_epoch: int
+    base_sequence: int
+
+
+class NumberedBatch:
+    """The header of an idempotent batch."""
+
+    __slots__ = ("_contents", "_head", "is_transactional", "name")
+
+    def __init__(self, batch: bytes) -> None:
+        header = read_header(batch)
+        self.name = BatchName(header.producer_id, header.producer_epoch, header.base_sequence)
+        self.is_transactional = header.is_transactional
+        self._head = batch[:HEADER_BYTES]
+        self._contents: Hashable | None = None
+
+    @property
+    def contents(self) -> Hashable:
+        """Equal for one producer's batches with the same records, whatever their epochs and sequence numbers."""
+        if self._contents is None:
+            header = read_header(self._head)
+            of_header = crc32c(bytes(header.size_bytes - HEADER_BYTES), crc32c(self._head[CRC_START:]))
+            self._contents = header.producer_id, header.base_timestamp, header.record_count, header.batch_length, header.crc ^ of_header
+        return self._contents
+
+
+def first_names(batches: Collection[NumberedBatch], answered: Collection[BatchName]) -> Mapping[BatchName, BatchName]:
+    """For each batch that was numbered anew, its first name.
+
+    :param answered: the batches whose success the producer has read, so that it has no reason to send them again.
+    """
+    # A transactional producer aborts instead, and what it sends in its next transaction are other records.
+    by_name = {batch.name: batch for batch in batches if not batch.is_transactional}
+    if len({name[:2] for name in by_name}) == len({name.producer_id for name in by_name}):
+        return {}
+    first: dict[BatchName, BatchName] = {}
+    unanswered: dict[Hashable, deque[BatchName]] = {}
+    for name, batch in sorted(by_name.items()):
+        equal = unanswered.setdefault(batch.contents, deque())
+        if equal and equal[0].producer_epoch < name.producer_epoch:
+            earlier = equal.popleft()
+            first[name] = first.get(earlier, earlier)
+        if name not in answered:
+            equal.append(name)
+    return first

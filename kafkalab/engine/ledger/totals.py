@@ -1,0 +1,68 @@
+"""The counts of one topic. Its partitions add what has changed, so that nothing is summed over all of them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Final, NamedTuple
+
+from kafkalab.engine.telemetry.ledger import PRODUCER_KINDS, GroupCounts, LedgerLevel, LedgerLimit, ProducerCounts
+
+
+class GroupShare(NamedTuple):
+    """What one partition adds to the counts of a group."""
+
+    fetched_again: int = 0
+    skipped: int = 0
+    limits: frozenset[LedgerLimit] = frozenset()
+
+
+EMPTY_SHARE: Final = GroupShare()
+
+
+class TopicTotals:
+    """Of the producers and the groups."""
+
+    def __init__(self) -> None:
+        self.written: Counter[tuple[str, str]] = Counter()
+        """Records by client id and name of the count."""
+        self.limits: set[tuple[str, LedgerLimit]] = set()
+        """By client id."""
+        self._shares: dict[str, Counter[GroupShare]] = {}
+        """By group: how many partitions have each share."""
+
+    def replace_share(self, group: str, old: GroupShare | None, new: GroupShare | None) -> None:
+        """None: the group does not read the partition."""
+        if (shares := self._shares.get(group)) is None:
+            shares = self._shares[group] = Counter()
+        if new is not None:
+            shares[new] += 1
+        if old is not None:
+            shares[old] -= 1
+            if not shares[old]:
+                del shares[old]
+        if not shares:
+            del self._shares[group]
+
+    def level(self) -> LedgerLevel:
+        """The counts as they are now."""
+        limits: dict[str, list[LedgerLimit]] = {client_id: [] for client_id, _ in self.written}
+        for client_id, limit in sorted(self.limits):
+            limits.setdefault(client_id, []).append(limit)
+        producers = [
+            ProducerCounts(
+                client_id,
+                **{count: max(0, self.written[client_id, count]) for count in ("acknowledged", *PRODUCER_KINDS)},
+                limits=tuple(limits[client_id]),
+            )
+            for client_id in sorted(limits)
+        ]
+        groups = [
+            GroupCounts(
+                group,
+                sum(share.fetched_again * partitions for share, partitions in shares.items()),
+                sum(share.skipped * partitions for share, partitions in shares.items()),
+                tuple(sorted({limit for share in shares for limit in share.limits})),
+            )
+            for group, shares in sorted(self._shares.items())
+        ]
+        return LedgerLevel(producers=tuple(producers), groups=tuple(groups))
