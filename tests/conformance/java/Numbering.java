@@ -43,6 +43,7 @@ public class Numbering {
             try {
                 producer.send(new ProducerRecord<>(topic, partition, null, value), (written, error) -> {
                     if (error == null) outcomes.add(value + " " + partition + " " + written.offset());
+                    else outcomes.add(value + " " + partition + " -1 " + error.getClass().getSimpleName());
                 });
             } catch (KafkaException fatal) {
                 producer.close();

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 Place = tuple[int, int]
@@ -59,9 +59,14 @@ def with_unread_answers(counts: Counts, unread: Sequence[Place]) -> Counts:
     }
 
 
-def of_group(received: Mapping[Copy, int], log: Iterable[Copy]) -> Counts:
-    """The places in each count of a group that began at offset 0 and has read to the end, from how often it received each record."""
+def of_group(received: Mapping[Copy, int], passed: Collection[Copy], committed: Mapping[int, int], log: Iterable[Copy]) -> Counts:
+    """The places in each count of a group that began at offset 0, from how often it received each record.
+
+    A record that is next in line is not skipped: the group has neither received a later one, nor committed a later offset.
+
+    :param passed: the records that were in the log when the group received a later one.
+    """
     return {
         "fetched_again": [copy.place for copy in (Counter(received) - Counter(received.keys())).elements()],
-        "skipped": [copy.place for copy in log if copy not in received],
+        "skipped": [copy.place for copy in log if copy not in received and (copy in passed or copy.offset < committed[copy.partition])],
     }

@@ -54,15 +54,15 @@ class Producers:
     def tell(self, line: str) -> None:
         print(line, file=self._process.stdin, flush=True)
 
-    def answer(self) -> list[Copy]:
-        """The acknowledgements in the answer to the last order."""
+    def answer(self) -> dict[Copy, str]:
+        """The records in the answer to the last order, each with its error; that is empty for an acknowledgement."""
         assert self._process.stdout is not None
-        acknowledged = []
+        outcomes = {}
         while (line := self._process.stdout.readline()) != "done\n":
             assert line, f"the producers on {self._library} have ended"
-            client_id, number, partition, offset = line.split()
-            acknowledged.append(Copy(client_id, int(number), int(partition), int(offset) if offset.isdigit() else -1))
-        return acknowledged
+            client_id, number, partition, offset, *error = line.split()
+            outcomes[Copy(client_id, int(number), int(partition), int(offset) if offset.isdigit() else -1)] = "".join(error)
+        return outcomes
 
 
 @contextmanager

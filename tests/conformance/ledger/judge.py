@@ -4,6 +4,7 @@
 
 In each round all producers write to one topic while faults happen. When the cluster is healthy again, the ledger must name the same
 records as the producers' acknowledgements and a full read of the log. The seed decides the faults, but not which requests they meet.
+A round with mismatches therefore leaves a file; see :mod:`tests.conformance.ledger.evidence`.
 """
 
 from __future__ import annotations
@@ -16,19 +17,24 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass, field
+from pathlib import Path
 from random import Random
 from typing import Final, NamedTuple
 
 from kafkalab import Lab, LedgerCount
+from kafkalab.engine.record.batch import read_header
+from kafkalab.engine.telemetry.ledger_reports import BatchFate, NodeReport
 from tests.conformance.ledger import books
 from tests.conformance.ledger.books import Copy, Counts, Place
 from tests.conformance.ledger.clients import PARTITIONS, Producers, producers_on, read_to_end
+from tests.conformance.ledger.evidence import Evidence
 from tests.conformance.ledger.faults import NODE_FAULTS, REQUEST_FAULTS, Target
 from tests.support.waiting import WAIT_S, wait_for
 
 LIBRARIES: Final = ("java", "librdkafka")
 ROUNDS_PER_TOPIC: Final = 6
 GROUP: Final = "numbered"
+EVIDENCE: Final = Path(__file__).parents[3] / "build" / "ledger-judge"
 
 
 class Timeouts(NamedTuple):
@@ -52,6 +58,8 @@ class Score:
     """Those of them in which it was too low."""
     unread: set[tuple[str, str, Place]] = field(default_factory=set)
     """Records that the ledger has as acknowledged and their producer has given up."""
+    purged: set[tuple[str, str, Place]] = field(default_factory=set)
+    """The same, where librdkafka has failed for good while they waited for a retry."""
     mismatches: list[str] = field(default_factory=list)
 
     def total(self, count: str) -> int:
@@ -69,6 +77,7 @@ class Score:
                 f"all: {listed({count: self.total(count) for counts in self.records.values() for count in counts})}",
                 f'{self.comparisons} comparisons; "at least": {listed(+self.lower_bounds)}; of these too low: {listed(+self.below_truth)}',
                 f"{len(self.unread)} records whose success reached a producer without retries too late",
+                f"{len(self.purged)} records with an unconfirmed success whose retry librdkafka has purged after a fatal error",
                 f"{len(self.mismatches)} mismatches",
             ]
         )
@@ -86,9 +95,20 @@ class Judge:
         self._timeouts = timeouts
         self._topic = ""
         self._rounds_left = 0
-        self._acknowledged: list[Copy] = []
-        self._received: Counter[Copy] = Counter()
+        self._seed = seed
+        self._outcomes: dict[Copy, str] = {}
+        self._reads: list[tuple[list[Copy], dict[int, int]]] = []
+        self._passed: set[Copy] = set()
         self._truth: dict[str, Counts] = {}
+        self._reports: list[NodeReport] = []
+        take = lab.hub.on_tally
+        assert take is not None
+
+        def keep(report: NodeReport) -> None:
+            self._reports.append(report)
+            take(report)
+
+        lab.hub.on_tally = keep
 
     def play_random_round(self) -> None:
         random = self._random
@@ -112,14 +132,14 @@ class Judge:
         self.score.faults.update(faults)
         self.score.rounds.update(["in all"] if faults else ["in all", "without faults"])
         log = self._settled_log()
+        acknowledged = [copy for copy, error in self._outcomes.items() if not error]
         truth = {
-            client_id: books.of_producer(
-                *([copy for copy in copies if copy.client_id == client_id] for copies in (self._acknowledged, log))
-            )
+            client_id: books.of_producer(*([copy for copy in copies if copy.client_id == client_id] for copies in (acknowledged, log)))
             for client_id in self._client_ids
         }
         self._consume(log, has_faults=bool(faults))
-        truth[GROUP] = books.of_group(self._received, log)
+        received = Counter(copy for copies, _ in self._reads for copy in copies)
+        truth[GROUP] = books.of_group(received, self._passed, self._reads[-1][1], log)
         mismatches = [*self._compare(truth), *self._broken_promises(truth, of_nodes)]
         grown = self._keep(truth)
         if not faults and grown & {"lost", "duplicated"}:
@@ -127,16 +147,20 @@ class Judge:
         if mismatches:
             # The next rounds would repeat them.
             self._rounds_left = 0
-            self.score.mismatches += [f"round {self.score.rounds['in all']} ({', '.join(faults)}): {one}" for one in mismatches]
+            path = EVIDENCE / f"seed-{self._seed}-round-{self.score.rounds['in all']}.pickle"
+            mismatches = [f"{path.name} ({', '.join(faults)}): {one}" for one in mismatches]
+            Evidence(self._topic, mismatches, list(self._reports), self._outcomes, self._reads, log).save(path)
+            self.score.mismatches += mismatches
 
     def _begin_topic(self) -> None:
         old, self._topic = self._topic, f"from-round-{self.score.rounds['in all'] + 1}"
+        self._reports.clear()
         self._lab.create_topic(self._topic, PARTITIONS, replication_factor=2)
         for program in self._programs:
             program.open(self._lab.bootstrap_servers, self._topic, self._timeouts.request_ms)
         if old:
             self._lab.delete_topic(old)
-        self._rounds_left, self._acknowledged, self._received, self._truth = ROUNDS_PER_TOPIC, [], Counter(), {}
+        self._rounds_left, self._outcomes, self._reads, self._passed, self._truth = ROUNDS_PER_TOPIC, {}, [], set(), {}
 
     def _write_through(self, of_nodes: Sequence[str], of_requests: Sequence[tuple[str, str]], is_calm: bool) -> list[str]:
         """Returns the faults that have happened: a rule counts only if it has hit."""
@@ -164,7 +188,7 @@ class Judge:
         for program in self._programs:
             program.tell("settle")
         for program in self._programs:
-            self._acknowledged += program.answer()
+            self._outcomes |= program.answer()
 
     def _settled_log(self) -> list[Copy]:
         """All records, read when every replica has them."""
@@ -187,13 +211,16 @@ class Judge:
         """The group's next consumer reads to the end, perhaps after a reset, and commits all of it or less, as if it had crashed."""
         lab, random = self._lab, self._random
         ends = Counter(copy.partition for copy in log)
-        if self._received and random.random() < 0.4:
+        if self._reads and random.random() < 0.4:
             partition = random.randrange(PARTITIONS)
             lab.set_offsets(GROUP, {f"{self._topic}-{partition}": int(random.uniform(0.5, 1) * ends[partition])})
         commit = {partition: max(0, ends[partition] - random.choice((0, 0, 1, 7, 40))) for partition in range(PARTITIONS)}
         is_broken = has_faults and random.random() < 0.3
         rule = lab.add_rule("Fetch", client=GROUP, close=True, after_work=True, times=1) if is_broken else None
-        self._received.update(read_to_end(lab.bootstrap_servers, self._topic, GROUP, commit=commit))
+        received = read_to_end(lab.bootstrap_servers, self._topic, GROUP, commit=commit)
+        self._reads.append((received, commit))
+        last = {copy.partition: copy.offset for copy in received}
+        self._passed.update(copy for copy in log if copy.offset < last.get(copy.partition, 0))
         if rule is not None and rule.hits:
             self.score.faults["closed connection of the consumer"] += 1
         lab.clear_rules()
@@ -208,6 +235,9 @@ class Judge:
                 unread = Counter(row.acknowledged.offsets) - Counter(counts["acknowledged"])
                 self.score.unread |= {(self._topic, owner, place) for place in unread}
                 expected = books.with_unread_answers(counts, list(unread.elements()))
+            elif row is not None and (purged := self._purged(owner, row.acknowledged, counts)):
+                self.score.purged |= {(self._topic, owner, place) for place in purged}
+                expected = books.with_unread_answers(counts, purged)
             else:
                 expected = counts
             for name, places in expected.items():
@@ -218,6 +248,25 @@ class Judge:
                 if difference := _difference(said, places):
                     yield f"{owner}: {name} {difference}"
 
+    def _purged(self, owner: str, acknowledged: LedgerCount, counts: Counts) -> list[Place]:
+        """A limit that the manual states: librdkafka's fatal error ends the records that wait for a retry, and it tells no broker.
+
+        Their success was one that a retry would have taken back or confirmed: inferred from that of a later sequence number, or among
+        the last answers of a broken connection. Any other success must be in the producer's books.
+        """
+        partitions = {copy.partition for copy, error in self._outcomes.items() if (copy.client_id, error) == (owner, "_PURGE_QUEUE")}
+        unconfirmed = {
+            (attempt.place.partition, attempt.offset + index)
+            for report in list(self._reports)
+            for attempt in report.attempts
+            if (attempt.place.topic, attempt.client_id, attempt.fate) == (self._topic, owner, BatchFate.UNCONFIRMED)
+            and attempt.place.partition in partitions
+            for index in range(read_header(attempt.batch).record_count)
+        }
+        extra = [place for place in Counter(acknowledged.offsets) - Counter(counts["acknowledged"]) if place in unconfirmed]
+        # The others are successes that librdkafka has inferred too, without learning their offsets.
+        return sorted(extra, key=lambda place: place not in counts["in_doubt"])[: max(0, acknowledged - len(counts["acknowledged"]))]
+
     def _broken_promises(self, truth: Mapping[str, Counts], of_nodes: Sequence[str]) -> Iterator[str]:
         """What Kafka rules out, whatever the ledger says: the books would be wrong, or the cluster."""
         if "unclean election" in of_nodes or ("power loss" in of_nodes and len(of_nodes) > 1):
@@ -225,7 +274,9 @@ class Judge:
         for client_id in self._client_ids:
             kind = client_id.partition("-")[2]
             for name in {"acks1": (), "idempotent": ("lost", "duplicated", "reordered")}.get(kind, ("lost",)):
-                if (growth := self._growth(truth, client_id, name)) > 0:
+                # As in Kafka, a snapshot has only a producer's last batch. Java sends an earlier one again under a new producer epoch.
+                is_possible = (client_id, name) == ("java-idempotent", "duplicated") and "controlled stop" in of_nodes
+                if not is_possible and (growth := self._growth(truth, client_id, name)) > 0:
                     yield f"{client_id}: {growth} records were really {name}"
 
     def _growth(self, truth: Mapping[str, Counts], owner: str, name: str) -> int:

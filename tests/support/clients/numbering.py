@@ -5,7 +5,8 @@ It reads orders from its standard input, and ends the answer to each with the li
 =======================================  ======================================================================================
 ``open TOPIC PARTITIONS KEY=VALUE …``    adds a producer with these settings
 ``write``                                all producers write until the next order
-``settle``                               flushes, and prints ``CLIENT_ID NUMBER PARTITION OFFSET`` for each new acknowledgement
+``settle``                               flushes, and prints ``CLIENT_ID NUMBER PARTITION OFFSET`` for each new acknowledgement,
+                                         and the same with the error's name after it for each record that has failed
 ``close``                                closes all producers
 =======================================  ======================================================================================
 """
@@ -38,6 +39,8 @@ class Writer:
         def note(error: KafkaError | None, message: Message) -> None:
             if error is None:
                 self.outcomes.append(f"{value} {partition} {message.offset()}")
+            else:
+                self.outcomes.append(f"{value} {partition} -1 {error.name()}")
 
         try:
             self._producer.produce(self.topic, value, partition=partition, on_delivery=note)
