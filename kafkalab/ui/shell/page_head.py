@@ -16,7 +16,7 @@ from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.findings import LESSON_OF_FINDING, link_of
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.terms import join_terms, unmarked
+from kafkalab.ui.terms import join_terms
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR, fit_facts, fit_name
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
@@ -123,7 +123,7 @@ class PageHead(QWidget):
     def show_heading(self, heading: Heading) -> None:
         """Show title and facts."""
         if heading.title != self.title.whole_text():
-            self.title.set_text(unmarked(heading.title))
+            self.title.set_text(heading.title)
             self.title.updateGeometry()
         self.facts.set_text(join_terms(heading.facts, FACT_SEPARATOR))
 

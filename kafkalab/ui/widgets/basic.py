@@ -48,6 +48,8 @@ DOCK_PADDING = 14
 DOCK_TITLE_HEIGHT = 30
 PRESS_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space)
 """The keys that do what a click does."""
+_HEADINGS = ("page-title", "title", "heading", "strong")
+"""Labels in these roles do not mark their terms."""
 
 
 class _TermLabel(QLabel):
@@ -59,7 +61,7 @@ class _TermLabel(QLabel):
         """Call at the end of painting."""
         if self.terms is not None:
             self.terms.clear()
-        if spans_of(text):
+        if spans_of(text) and self.property("role") not in _HEADINGS:
             self.terms = self.terms or TermPlaces(self)
             with Painter(self) as painter:
                 painter.setPen(self.palette().color(self.foregroundRole()))
