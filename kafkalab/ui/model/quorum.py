@@ -117,7 +117,9 @@ class QuorumTracker:
         for member in self._quorum.members.values():
             if member.epoch > epoch or (member.epoch == epoch and leader_id < 0):
                 leader_id, epoch = member.leader_id, member.epoch
-        if self._nodes.is_away(leader_id) or self._lacks_majority(leader_id):
+        # A leader that has resigned stays the leader of its epoch, also in its own reports.
+        has_resigned = (leader := self._quorum.members.get(leader_id)) is not None and (leader.state, leader.epoch) == ("resigned", epoch)
+        if has_resigned or self._nodes.is_away(leader_id) or self._lacks_majority(leader_id):
             leader_id = -1
         self._set_leader(leader_id, epoch, at_ms, change)
 

@@ -258,6 +258,15 @@ def test_a_leader_that_has_not_noticed_its_lost_majority_is_no_quorum() -> None:
     assert model.notice.text.endswith("out of service. A quorum needs 2 of the 3 voters: no leader can be elected and no topic created.")
 
 
+def test_a_controller_that_has_resigned_is_not_shown_as_active() -> None:
+    model = ClusterModel()
+    samples.running(model)
+    epoch = model.quorum.epoch
+    resigned = lv.QuorumLevel(state="resigned", epoch=epoch, leader_id=102, high_watermark=1, log_end_offset=1)
+    model.apply([], {lv.QuorumKey(102): resigned}, 0, model.now_ms + 1)
+    assert (model.quorum.leader_id, model.quorum.epoch) == (-1, epoch)
+
+
 def test_the_active_controllers_death_shows_and_its_successor_ends_the_gap() -> None:
     model = ClusterModel()
     cluster = samples.running(model)
