@@ -26,6 +26,7 @@ from kafkalab.ui.bridge.event_pump import EventPump
 from kafkalab.ui.bridge.frame_meter import FrameMeter
 from kafkalab.ui.bridge.guest_settings import GuestSettings
 from kafkalab.ui.bridge.programs import Programs
+from kafkalab.ui.bridge.record_reader import RecordReader
 from kafkalab.ui.features.learn.guide import Guide
 from kafkalab.ui.language import tr
 from kafkalab.ui.main_window import MainWindow
@@ -118,6 +119,9 @@ class LessonWindow(QObject):
             if self._hides_set_up and view.phase is not Phase.PREPARING:
                 self._forget_set_up()
             self.guide.show_view(view)
+            if view.phase is not Phase.PREPARING:
+                # Its process starts now, so that neither the first step nor the first table of records waits for it.
+                RecordReader.of(self.window.context).start()
 
     def _forget_set_up(self) -> None:
         """Neither the timeline nor the past may tell how a mystery's fault was made."""

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import importlib
 import threading
-from typing import TYPE_CHECKING
+from functools import partial
+from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Qt, QTimer, Signal
 
 from kafkalab.engine.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.cluster.remote.remote_host import start_host_process
@@ -19,7 +21,10 @@ from kafkalab.ui.shell.lessons_focus import lessons_of
 if TYPE_CHECKING:
     from kafkalab.app.lesson_window import LessonWindow
 
-_LATER = Qt.ConnectionType.QueuedConnection
+PRELOAD_GAP_MS: Final = 150
+_SLOW_MODULES: Final = ("kafkalab.lessons.reader", "kafkalab.app.lesson_window")
+"""Imported while the user chooses a lesson, one at a time, so that the window is painted in between."""
+_LATER: Final = Qt.ConnectionType.QueuedConnection
 """The click that asks comes from a window that may be deleted in answer."""
 
 
@@ -94,6 +99,8 @@ class LessonHost(QObject):
         """Loading the engine would take half of the time from the click to the first step."""
         if self._spare is None and not self._is_closed:
             self._spare = start_host_process()
+            for number, name in enumerate(_SLOW_MODULES, 1):
+                QTimer.singleShot(number * PRELOAD_GAP_MS, self, partial(importlib.import_module, name))
 
     def _end(self, ended: LessonWindow) -> None:
         self._endings = [*filter(threading.Thread.is_alive, self._endings), ended.end()]

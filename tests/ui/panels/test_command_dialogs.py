@@ -119,6 +119,8 @@ def test_isolate_offers_all_other_ends(context: WindowContext) -> None:
     dialog = LinkFaultDialog(context, "isolate", 2)
     assert (dialog.first.currentData(), dialog.second.currentText()) == (2, "all other nodes")
     assert dialog.python() == "lab.isolate(2)"
+    dialog.second.setCurrentText("the other brokers")
+    assert dialog.python() == "for node in [1, 3]: lab.isolate(2, node)"
     dialog.second.setCurrentText("clients")
     assert dialog.python() == "lab.isolate(2, 'clients')"
     # Clients are not isolated from one another, nor a node from itself.

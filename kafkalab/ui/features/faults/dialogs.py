@@ -8,7 +8,8 @@ from typing import Final
 from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtWidgets import QAbstractSpinBox, QCheckBox, QDoubleSpinBox
 
-from kafkalab.ui.bridge.calls import Call, call, party
+from kafkalab.ui.bridge.calls import Call, Several, call, party
+from kafkalab.ui.features.faults.isolations import isolations_from_kinds
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.faults import CLIENTS
@@ -68,6 +69,7 @@ class LinkFaultDialog(ChangeDialog):
     def __init__(self, context: WindowContext, kind: str, a: int, b: int | None = None) -> None:
         super().__init__(context, tr(TITLES[kind]), tr(_BUTTONS[kind], "a fault of a link"), tr(_NOTES[kind]), width=WIDTH)
         self._kind = kind
+        self._kinds: dict[str, Several] = {}
         self._parties = {node.node_id: node.name for node in [*context.cluster.controllers, *context.cluster.brokers]} | {
             CLIENTS: tr("clients")
         }
@@ -92,9 +94,11 @@ class LinkFaultDialog(ChangeDialog):
         if self.figures:
             self.add_field("", self.one_way)
 
-    def read(self) -> Call:
+    def read(self) -> Call | Several:
         if not self.second.count():
             raise ValueError(tr("There is no other node."))
+        if (several := self._kinds.get(self.second.currentText())) is not None:
+            return several
         ends = [party(end) for end in (self.first.currentData(), self.second.currentData()) if end is not None]
         if not self.figures:
             return call(self._kind, *ends)
@@ -109,8 +113,12 @@ class LinkFaultDialog(ChangeDialog):
         first = self.first.currentData()
         with QSignalBlocker(self.second):
             self.second.clear()
+            self._kinds = {}
             if self._kind == ISOLATE and first != CLIENTS:
+                self._kinds = isolations_from_kinds(self._context.cluster, first)
                 self.second.addItem(tr("all other nodes"), None)
+                for name in self._kinds:
+                    self.second.addItem(name, name)
             for node_id, name in self._parties.items():
                 if node_id != first:
                     self.second.addItem(name, node_id)

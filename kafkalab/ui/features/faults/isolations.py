@@ -22,18 +22,32 @@ PAIRS_OFFERED_MAX: Final = 8
 def _isolations(cluster: ClusterModel, node_id: int) -> list[Call | Several]:
     """The offered isolations of a node: from all other nodes, from all of a kind, from clients, and from each node."""
     others = [other for other in sorted(cluster.nodes) if other != node_id]
-    found: list[Call | Several] = [call("isolate", node_id)] if others else []
+    found: list[Call | Several] = [*([call("isolate", node_id)] if others else []), *isolations_from_kinds(cluster, node_id).values()]
+    return [*found, call("isolate", node_id, "clients"), *(call("isolate", node_id, other) for other in others)]
+
+
+def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Several]:
+    """The isolations of a node from all controllers and from all brokers, by a name for those nodes."""
+    found = {}
     for nodes, from_all, from_others in (
-        (cluster.controllers, tr("Isolate {node} from the controllers"), tr("Isolate {node} from the other controllers")),
-        (cluster.brokers, tr("Isolate {node} from the brokers"), tr("Isolate {node} from the other brokers")),
+        (
+            cluster.controllers,
+            (tr("the controllers"), tr("Isolate {node} from the controllers")),
+            (tr("the other controllers"), tr("Isolate {node} from the other controllers")),
+        ),
+        (
+            cluster.brokers,
+            (tr("the brokers"), tr("Isolate {node} from the brokers")),
+            (tr("the other brokers"), tr("Isolate {node} from the other brokers")),
+        ),
     ):
         ids = [node.node_id for node in nodes if node.node_id != node_id]
         # A kind with one node, or with all other nodes, has a row already.
-        if 1 < len(ids) < len(others):
-            words = (from_others if len(ids) < len(nodes) else from_all).format(node=cluster.node_name(node_id))
+        if 1 < len(ids) < len(cluster.nodes) - 1:
+            name, words = from_others if len(ids) < len(nodes) else from_all
             code = f"for node in {ids}: lab.isolate({node_id}, node)"
-            found.append(Several([call("isolate", node_id, other) for other in ids], words, code))
-    return [*found, call("isolate", node_id, "clients"), *(call("isolate", node_id, other) for other in others)]
+            found[name] = Several([call("isolate", node_id, other) for other in ids], words.format(node=cluster.node_name(node_id)), code)
+    return found
 
 
 def isolation_entries(context: WindowContext) -> list[PaletteEntry]:

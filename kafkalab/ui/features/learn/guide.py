@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from typing import Protocol
 
@@ -10,16 +11,17 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QPushButton
 
 from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.lessons.text import plain
+from kafkalab.lessons.text import Paragraph, TextSpan, plain
 from kafkalab.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.features.learn.panel import LessonPanel
 from kafkalab.ui.features.learn.pointer import Pointer
 from kafkalab.ui.features.learn.replay import SlowReplay
 from kafkalab.ui.features.learn.shelves import facts_of
-from kafkalab.ui.features.learn.sights import show_sight, subject_of
+from kafkalab.ui.features.learn.sights import is_on_show, show_sight, subject_of
 from kafkalab.ui.language import tr, with_particles
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.lessons_focus import lessons_of
+from kafkalab.ui.shell.records_focus import visible_page
 from kafkalab.ui.widgets.actions import Action
 from kafkalab.ui.widgets.basic import announce
 
@@ -46,6 +48,7 @@ class Guide(QObject):
         self._context = context
         self._entry = entry
         self._is_mystery = is_mystery
+        self._intro = (Paragraph((TextSpan(entry.intro),)),) if entry.intro else ()
         self._course = lessons_of(context)
         self._course.current = entry
         self._course.reload()
@@ -56,7 +59,6 @@ class Guide(QObject):
         self.pointer, self._replay = Pointer(context), SlowReplay(context.player)
         self._add_actions()
         self.panel = LessonPanel(context, entry.title, facts_of(self._course, entry))
-        self.panel.picked.connect(context.registry.refresh)
         self.pointer.way_changed.connect(lambda: self.panel.show_way(self.pointer.way))
         context.frame_changed.connect(self._show_due_sight)
         context.hide_diagnoses(is_mystery)
@@ -70,10 +72,15 @@ class Guide(QObject):
         has_ended = step.is_done and not is_new and before is not None and not before.step.is_done
         if all(one.is_done for one in view.steps) and (has_ended or is_new):
             self._finish()
-        self.panel.show_view(view)
+        # The run has the introduction only after its set-up, during which the learner can read it.
+        self.panel.show_view(view if view.intro else replace(view, intro=self._intro))
         self._rebuild()
         if is_new or has_ended or (before is not None and (before.phase, view.phase) == (Phase.ASKING, Phase.WORKING)):
-            self._show_step()
+            self._show_step(stays=not is_new)
+            # The table of records does not follow its topic. After a question about it, the selected record is to stay.
+            is_quiz_over = has_ended and bool(step.question) and not (step.button or step.point)
+            if (records := visible_page(self._context)) is not None and (is_new or has_ended) and not is_quiz_over:
+                records.reload()
             announce(self.panel, plain(step.explanation if step.is_done else step.text + step.question) or step.title)
         elif not is_ready:
             self.pointer.point_at(())
@@ -89,11 +96,16 @@ class Guide(QObject):
 
     # --- page and ring -----------------------------------------------------------------------------------
 
-    def _show_step(self) -> None:
+    def _show_step(self, *, stays: bool = False) -> None:
+        """:param stays: if the page is on show already, what the learner has selected or filtered there is left alone."""
         self._replay.stop()
         self.pointer.point_at(())
-        self._is_sight_due = True
-        self._show_due_sight()
+        page = () if self.view is None else self.view.step.page
+        self._is_sight_due = not (stays and page and is_on_show(self._context, page))
+        if self._is_sight_due:
+            self._show_due_sight()
+        else:
+            self._point()
 
     def _show_due_sight(self) -> None:
         if not self._is_sight_due or self.view is None:
@@ -103,8 +115,12 @@ class Guide(QObject):
         self._is_sight_due = False
         if step.page and not show_sight(self._context, step.page):
             self._is_sight_due = True
-        elif self.view.phase is Phase.WORKING and not step.is_done:
-            self.pointer.point_at(step.point.split(), subject_of(step.page))
+        else:
+            self._point()
+
+    def _point(self) -> None:
+        if (view := self.view) is not None and view.phase is Phase.WORKING and not view.step.is_done:
+            self.pointer.point_at(view.step.point.split(), subject_of(view.step.page))
 
     # --- actions -----------------------------------------------------------------------------------------
 
@@ -112,7 +128,7 @@ class Guide(QObject):
         context, course, entry = self._context, self._course, self._entry
         action, when, following = partial(Action, only_shows=True), self._when, course.after(entry)
         context.registry.add(
-            action("lesson.focus", tr("Go to the lesson's panel"), lambda: self.panel.focus_next_deed(), shortcut="Ctrl+L"),
+            action("lesson.focus", tr("Go to the lesson's panel"), lambda: self.panel.focus_next_deed(), shortcut="Ctrl+Shift+L"),
             action(
                 "lesson.next",
                 tr("Next step"),
@@ -194,7 +210,7 @@ class Guide(QObject):
 
     def _play_again(self) -> None:
         assert self.view is not None and self.view.step.replay is not None, "the action needs a moment"
-        self._show_step()
+        self._show_step(stays=True)
         if self._context.stage.tab.asks_cluster:
             # That tab has no past.
             show_sight(self._context, ["map"])

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
-from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QAbstractButton, QFrame, QPushButton, QWidget
 
 from kafkalab.lessons.text import Text
@@ -28,8 +28,6 @@ PADDING: Final = 16
 class LessonPanel(QWidget):
     """Shows a view of the run. Its buttons are those of the window's ``lesson.…`` actions."""
 
-    picked = Signal()
-
     def __init__(self, context: WindowContext, title: str, facts: str) -> None:
         super().__init__()
         self._context = context
@@ -46,7 +44,12 @@ class LessonPanel(QWidget):
         self._opened: set[str] = set()
         set_background(self, "panel")
         self.setAccessibleName(tr("Lesson"))
-        close = self._button("lesson.leave", "hint", "✕")
+        close, restart, tools = (
+            ActionButton(context.registry[f"lesson.{name}"], text=text)
+            for name, text in (("leave", "✕"), ("restart", None), ("tools", None))
+        )
+        for button, role in ((close, "hint"), (restart, "link"), (tools, "link")):
+            button.setProperty("role", role)
         head = vbox(
             hbox(label(facts, "muted"), STRETCH, close), label(title, "title", wrap=True), margins=(PADDING, 12, PADDING, 4), spacing=0
         )
@@ -58,7 +61,7 @@ class LessonPanel(QWidget):
         self.equivalents = Equivalents()
         self.equivalents.hide()
         context.registry["lesson.tools"].toggled.connect(self.equivalents.setVisible)
-        links = hbox(self._button("lesson.restart", "link"), STRETCH, self._button("lesson.tools", "link"))
+        links = hbox(restart, STRETCH, tools)
         foot = vbox(self.equivalents, links, margins=(PADDING, 8, PADDING, 10), spacing=8)
         vbox(head, (self._scroll, 1), foot, on=self, margins=0, spacing=0)
         context.theme_changed.connect(self.rebuild)
@@ -156,10 +159,14 @@ class LessonPanel(QWidget):
         vbox(marked({"ok": "✓", "warn": "▲", "error": "✕"}[tone], tone, content), row, on=frame, margins=12, spacing=9)
         return frame
 
-    def _button(self, name: str, role: str = "", text: str | None = None) -> QPushButton:
-        button = ActionButton(self._context.registry[name], text=text)
+    def _button(self, name: str, role: str = "") -> QPushButton:
+        """It does not follow its action: Qt would pass the focus of a button that is disabled on to *Start again*."""
+        action = self._context.registry[name]
+        button = QPushButton(action.text(), autoDefault=True)
+        button.setObjectName(name)
         button.setProperty("role", role)
-        button.setAutoDefault(True)
+        button.setEnabled(action.isEnabled())
+        button.clicked.connect(lambda: action.trigger())
         return button
 
     def _flat(self, name: str, content: QWidget, run: Callable[[], object]) -> WrappingButton:
@@ -177,7 +184,9 @@ class LessonPanel(QWidget):
 
     def _pick(self, number: int) -> None:
         self.choice = number
-        self.picked.emit()
+        self._context.registry.refresh()
+        for button in self._content.findChildren(QAbstractButton, "lesson.next"):
+            button.setEnabled(True)
 
     def _fold(self, step_id: str) -> None:
         self._opened ^= {step_id}

@@ -61,6 +61,12 @@ def subject_of(words: Sequence[str]) -> Link | None:
     return None if link_to is None else link_to(words[1])
 
 
+def is_on_show(context: WindowContext, words: Sequence[str]) -> bool:
+    """Whether the stage has the tab and the thing that the words name."""
+    stage = context.stage
+    return (stage.current, stage.tab.key) == TABS[words[0]] and subject_of(words) in (None, stage.page.subject)
+
+
 def select_program(context: WindowContext, name: str) -> bool:
     """Select one of the window's own programs. False if none has the name."""
     programs = cast("Programs", context.services["programs"])

@@ -80,6 +80,8 @@ class ClusterView(PaintedView):
     def __init__(self, model: ClusterModel, parent: QWidget | None = None, *, offers: Offers | None = None) -> None:
         super().__init__(model, parent)
         self.why_no_commands: Callable[[], str] = str
+        self.has_traffic = True
+        """False for the cluster of a lesson, which has no sample traffic to offer."""
         self._offers = offers
         self.ringed_row = ""
         self.hides_notice = False
@@ -286,7 +288,9 @@ class ClusterView(PaintedView):
         if places.more_clients:
             self.regions.add(draw_more_clients(painter, places, self.theme))
         if not places.clients and self.model.brokers and places.client_zone.height() >= 40:
-            if self.model.attachment is None:
+            if not self.has_traffic:
+                draw_text(painter, places.client_zone, tr("Clients appear here when they connect."), ui_font(), self.theme.muted, CENTRE)
+            elif self.model.attachment is None:
                 self.regions.add(draw_no_clients(painter, places.client_zone, self.theme, self.why_no_commands()))
             else:
                 words = tr("Brokers do not tell a client about other clients.")

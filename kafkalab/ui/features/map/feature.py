@@ -54,6 +54,7 @@ def install(context: WindowContext) -> None:
     view = ClusterView(cluster, offers=offers)
     _add_tour(context, view, offers)
     view.why_no_commands = context.gateway.why_not
+    view.has_traffic = context.settings.flag("offers", True)
     context.player.pace_changed.connect(lambda: view.set_pace(context.player.pace))
 
     def follow_hiding() -> None:

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import psutil
 import pytest
+from PySide6.QtWidgets import QApplication, QMessageBox
 
 from kafkalab.lessons.catalogue import entry_of
 from kafkalab.lessons.progress import FILE_NAME, LessonProgress
@@ -139,6 +140,21 @@ def test_a_lesson_runs_beside_the_users_cluster_and_leaves_nothing(qtbot: object
     use_program(SMALL_CLUSTER, home, script)
     assert "shop" not in (home / "saved-items.json").read_text("utf-8") and "guide" not in (home / "window.ini").read_text("utf-8")
     assert children() <= before
+
+
+def test_closing_the_window_of_a_lesson_asks_for_the_users_programs(qtbot: object, home: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        learner, own = Learner(user), user.session.window
+        own.programs_in_use = lambda: ["mine"]
+        yield from learner.start(entry_of(home / "topic.md"))
+        folder = learner.lesson.host.data_dir
+        learner.lesson.window.close()
+        yield lambda: own.isVisible() and QApplication.activeModalWidget()
+        assert "mine" in user.dialog(QMessageBox).text() and user.session.lessons.current is None
+        yield lambda: not folder.exists()
+
+    use_program(SMALL_CLUSTER, home, script)
 
 
 def test_a_mystery_does_not_tell_its_set_up_and_survives_its_cluster(qtbot: object, home: Path, caplog: pytest.LogCaptureFixture) -> None:
