@@ -133,6 +133,7 @@ class MainWindow(QMainWindow):
         for source in (self.inspector, self.stage.diagnosis):
             source.action_requested.connect(context.take_notice_action)
         context.appearance.changed.connect(self._apply_motion)
+        context.hiding_changed.connect(lambda: self.timeline.model.hide_details(context.hides_diagnoses))
         context.hiding_changed.connect(self.refresh)
         for panel in (self.top_bar, self.sidebar, self.timeline):
             context.adopt(panel)

@@ -50,11 +50,18 @@ class TimelineModel(QAbstractTableModel):
         self._count = len(self._rows)
         self.shown_until_ms = inf
         """Later rows are greyed, since the window shows a moment before them."""
+        self._hides_details = False
 
     @property
     def total(self) -> int:
         """How many rows there are, shown or not."""
         return len(self._rows)
+
+    def hide_details(self, hide: bool) -> None:
+        """Say only what happened, and not why."""
+        self._hides_details = hide
+        if self._count:
+            self.dataChanged.emit(self.index(0, 0), self.index(self._count - 1, DETAIL))
 
     def set_filter(self, text: str) -> None:
         """Show only rows that pass the filter."""
@@ -139,13 +146,13 @@ class TimelineModel(QAbstractTableModel):
         row = self.row_at(index.row())
         if row is None:
             return None
-        column = index.column()
+        column, detail = index.column(), "" if self._hides_details else row.detail
         if role == Qt.ItemDataRole.DisplayRole:
-            return (format_clock(row.at_ms), row.glyph, row.headline, row.detail)[column] if column else format_clock(row.at_ms)
+            return (format_clock(row.at_ms), row.glyph, row.headline, detail)[column] if column else format_clock(row.at_ms)
         if role == Qt.ItemDataRole.ToolTipRole:
-            return f"{format_date(row.at_ms)}  {row.headline}\n{row.detail}"
+            return f"{format_date(row.at_ms)}  {row.headline}\n{detail}"
         if role == Qt.ItemDataRole.AccessibleTextRole:
-            return f"{format_clock(row.at_ms)}, {row.headline}, {row.detail}"
+            return f"{format_clock(row.at_ms)}, {row.headline}, {detail}"
         if role == ToneRole:
             return Tone.OFF if row.at_ms > self.shown_until_ms else Tone.MUTED if column in (TIME, DETAIL) else row.tone
         if role == MonoRole:

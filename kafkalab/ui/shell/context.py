@@ -295,7 +295,7 @@ class WindowContext(QObject):
         return two_gravest(*(diagnose(link) for diagnose in self._diagnoses[link.kind]))
 
     def hide_diagnoses(self, hide: bool) -> None:
-        """Hide or show all that names a cause: diagnoses, findings, the cluster's health, and *Why?*."""
+        """Hide or show all that names a cause: diagnoses, findings, the cluster's health, the timeline's details, and *Why?*."""
         self.hides_diagnoses = self.top_bar.hides_health = hide
         self.hiding_changed.emit()
         self._show_restrictions()

@@ -146,7 +146,7 @@ class TimeStrip(QWidget):
             self._time.set_text(format_clock_second(row.at_ms))
             self._glyph.set_text(row.glyph)
             set_role(self._glyph, tone_of(row).value)
-            words = " · ".join(filter(None, (row.headline, row.detail)))
+            words = " · ".join(filter(None, (row.headline, "" if self._context.hides_diagnoses else row.detail)))
             words = words.replace(row.link.name, short_name(row.link.name))
             self.newest.set_text(_LONG_NAME.sub(lambda found: short_name(found[0]), words))
         else:

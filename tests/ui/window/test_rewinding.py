@@ -20,6 +20,7 @@ from kafkalab.engine.telemetry.recorded import FailureNoted
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.features.recordings.compare_dialog import CompareDialog
 from kafkalab.ui.features.recordings.save_dialog import save
+from kafkalab.ui.itemmodels.timeline import DETAIL
 from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import NodeState
@@ -230,3 +231,14 @@ def test_a_failed_test_opens_at_its_failure_and_nonsense_ends_the_reading(qtbot:
     assert "damaged" in window.stage.banner.text()
     window.context.player.go_live()
     assert window.context.player.at_ms == cluster.now_ms + 200
+
+
+def test_hidden_diagnoses_take_the_causes_out_of_timeline_and_strip(scene: Scene) -> None:
+    window, model = scene.window, scene.window.timeline.model
+    place, row = next((place, row) for place, row in enumerate(window.cluster.timeline) if "fenced" in row.headline and row.detail)
+    scene.player.show_event(row.at_ms)
+    newest = window.cluster.timeline[-1]
+    for hide in (True, False):
+        window.context.hide_diagnoses(hide)
+        assert model.index(place, DETAIL).data() == ("" if hide else row.detail)
+        assert (window.strip.newest.whole_text() == newest.headline) is hide
