@@ -119,7 +119,7 @@ class LedgerAccount:
         self._has_failed = False
         self._is_closed = False
         self._is_broken = True
-        """Unless the client has closed it in order."""
+        """Unless the client has closed it in order, with no Produce under way."""
         self._quiet_end_ms = -1.0
         """When it ended, on the wall clock, if no Produce and no answer to one was under way."""
 
@@ -149,7 +149,8 @@ class LedgerAccount:
         if self._is_closed:
             return
         self._is_closed = True
-        self._is_broken = self._connection.receipt.is_reset or not is_by_client or self._was_late()
+        has_given_up = self._connection.request is not None and self._connection.request.api_key is _PRODUCE
+        self._is_broken = self._connection.receipt.is_reset or not is_by_client or has_given_up or self._was_late()
         self._note_if_quiet()
         if not (self._is_broken or self._has_failed or self._connection.request or self._connection.receipt.has_unsent):
             self._fold()

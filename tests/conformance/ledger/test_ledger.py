@@ -126,6 +126,17 @@ def test_an_answer_that_a_link_delivers_after_the_client_has_given_up_is_taken_b
     wait_for(lambda: summary(lab.ledger(topic)) == (1, 0, 1, 0, 0), "the duplicate")
 
 
+@pytest.mark.thorough
+def test_a_producer_that_closes_with_a_write_under_way_may_not_have_read_its_last_success(lab: Lab, topic: str) -> None:
+    lab.add_rule("Produce", topic=topic, hold=True, after=1, times=1)
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.ask(produce(topic, b"a"))
+        wire.send(produce(topic, b"b"))
+    with Wire(lab.bootstrap_servers, "shop") as wire:
+        wire.ask(produce(topic, b"a"))
+    wait_for(lambda: lab.ledger(topic).duplicated.offsets == [(0, 1)], "the duplicate")
+
+
 def test_records_without_an_answer_are_in_doubt_and_an_order_says_so(lab: Lab, topic: str) -> None:
     with Wire(lab.bootstrap_servers, "shop") as wire:
         wire.send(produce(topic, b"a", acks=0))
