@@ -14,7 +14,7 @@ from kafkalab.ui.itemmodels.sidebar import TOPICS, Place, SidebarModel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.page_head import MARKS, Diagnosis
 from kafkalab.ui.theme.eliding import fit_name, fit_sentence
@@ -114,7 +114,8 @@ class _Rows(TextDelegate):
         painter.setPen(QColor(theme.tone(state) if state in MARKS else theme.muted))
         painter.drawText(area, _RIGHT, remark)
         painter.setPen(QColor(theme.muted if tone in (Tone.MUTED, Tone.OFF) else theme.text))
-        painter.drawText(area, _LEFT, fit_name(index.data(), metrics, area.width() - metrics.horizontalAdvance(remark) - 6))
+        fit = fit_sentence if index.data(LinkRole).kind is LinkKind.PLACE else fit_name
+        painter.drawText(area, _LEFT, fit(index.data(), metrics, area.width() - metrics.horizontalAdvance(remark) - 6))
         if QStyle.StateFlag.State_HasFocus | QStyle.StateFlag.State_KeyboardFocusChange in option.state:
             painter.setPen(QColor(theme.accent))
             painter.drawRoundedRect(QRectF(option.rect).adjusted(SHIFT - 1.5, 0.5, -EDGE - 0.5, -0.5), RADIUS_FIELD, RADIUS_FIELD)

@@ -146,7 +146,12 @@ def _script(arguments: argparse.Namespace, user: User) -> Steps:
         entry, began = find_lesson(name, current_language()), time.monotonic()
         yield from learner.start(entry)
         sys.stderr.write(f"{entry.id}: first step after {time.monotonic() - began:.2f} s\n")
-        yield from learner.play(partial(look, entry.id))
+        if arguments.start_only:
+            learner.press("leave")
+            yield home.isVisible
+            yield _after(2 * SETTLE_S)
+        else:
+            yield from learner.play(partial(look, entry.id))
 
 
 def main() -> None:
@@ -156,6 +161,7 @@ def main() -> None:
     parser.add_argument("--language", default="en")
     parser.add_argument("--dark", action="store_true")
     parser.add_argument("--size", default="1440x900")
+    parser.add_argument("--start-only", action="store_true", help="only measure the time to the first step")
     arguments = parser.parse_args()
     arguments.out.mkdir(parents=True, exist_ok=True)
     if "DISPLAY" not in os.environ:

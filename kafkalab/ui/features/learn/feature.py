@@ -41,8 +41,20 @@ def install(context: WindowContext) -> None:
             tr("Learn", "the place of the lessons"), [text.format(progress=_progress(course, of_mysteries=kind)) for text, kind in facts]
         )
 
-    remark, rows = partial(_progress, course, of_mysteries=False), partial(_rows, course)
-    context.add_page(Page(LEARN, tr("Learn", "the place of the lessons"), heading, order=90, remark=remark, rows=rows, help_page=HELP_PAGE))
+    def remark() -> str:
+        return _progress(course, of_mysteries=course.current is not None and course.current.is_mystery)
+
+    context.add_page(
+        Page(
+            LEARN,
+            tr("Learn", "the place of the lessons"),
+            heading,
+            order=90,
+            remark=remark,
+            rows=partial(_rows, course),
+            help_page=HELP_PAGE,
+        )
+    )
     for key, title, order in ((LESSONS, tr("Lessons"), 10), (MYSTERIES, tr("Mysteries"), 20), (FOLDER, tr("From a folder"), 40)):
         context.add_tab(LEARN, key, title, partial(shelf, key), order=order)
     context.registry.add(

@@ -128,6 +128,7 @@ def test_a_lesson_from_step_to_step(window: MainWindow, tmp_path: Path) -> None:
     assert LessonProgress(tmp_path / FILE_NAME).done == {str((tmp_path / "loss.md").resolve())}
 
 
+@pytest.mark.thorough
 def test_the_ring_leads_back_from_wherever_the_learner_goes(window: MainWindow, tmp_path: Path) -> None:
     guide, _ = guide_in(window, tmp_path)
     pointer = guide.pointer
@@ -197,6 +198,7 @@ def test_every_word_for_a_page_or_control_leads_somewhere(window: MainWindow, tm
         assert guide.pointer.ring.isVisible() and not guide.pointer.way.startswith("Sidebar"), word
 
 
+@pytest.mark.thorough
 def test_a_step_waits_for_its_topic(window: MainWindow, tmp_path: Path) -> None:
     guide, _ = guide_in(window, tmp_path)
     orders = window.cluster.topics.pop("orders")
