@@ -82,7 +82,8 @@ class LeaderDuties:
             self._announce(state, voter_id)
         if state.voters:
             self._schedule_announcements(state)
-            self._check_quorum(state)
+            # Not at once: after a slow write of its state the time may be up already, and the caller still acts as the leader.
+            self._checking = self._clock.call_later(0, lambda: self._check_quorum(state))
 
     def _schedule_announcements(self, state: LeaderState) -> None:
         period_ms = self._config.fetch_timeout_ms / 2

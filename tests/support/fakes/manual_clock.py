@@ -38,6 +38,10 @@ class ManualClock:
         """Set the wall clock forward or back; timers are not affected."""
         self._wall_offset_ms += delta_ms
 
+    def stall(self, delta_ms: float) -> None:
+        """Let time pass within one call, as in a wait for a slow disk; timers that become due run later."""
+        self._now_ms += delta_ms
+
     def call_later(self, delay_ms: float, callback: Callable[[], None]) -> Timer:
         timer = _ManualTimer(callback)
         heapq.heappush(self._timers, (self._now_ms + max(0.0, delay_ms), next(self._order), timer))
@@ -57,4 +61,4 @@ class ManualClock:
             callback = heapq.heappop(self._timers)[2].callback
             if callback is not None:
                 callback()
-        self._now_ms = target
+        self._now_ms = max(self._now_ms, target)

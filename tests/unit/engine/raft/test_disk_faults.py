@@ -21,7 +21,7 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId, SnapshotStore
 from kafkalab.engine.raft.snapshotted_log import SnapshottedLog
 from tests.support.clusters.quorum_requests import partition_request
 from tests.support.fakes.manual_clock import ManualClock
-from tests.unit.engine.raft.simulation import CLUSTER_ID, World
+from tests.unit.engine.raft.simulation import CLUSTER_ID, Store, World
 
 # Disk failures are logged.
 pytestmark = pytest.mark.expects_warnings
@@ -217,3 +217,22 @@ def test_a_member_that_cannot_persist_its_epoch_does_not_start(disks: Disks) -> 
     disks.spoil(node_id, DiskFaultKind.READ_ONLY, disks.directory(node_id) / QUORUM_STATE_FILE)
     with pytest.raises(ApiError, match="quorum-state cannot be written: Read-only file system"):
         world.start(node_id)
+
+
+def test_a_leader_whose_disk_takes_longer_than_its_term_is_replaced() -> None:
+    world = World()
+    stalled_epochs: list[int] = []
+
+    class SlowStore(Store):
+        def write(self, state: ElectionState) -> None:
+            if state.leader_id in world.voter_ids and not stalled_epochs:
+                stalled_epochs.append(state.epoch)
+                world.clock.stall(2 * world.config.fetch_timeout_ms)
+            super().write(state)
+
+    world.stores = {node_id: SlowStore() for node_id in world.ids}
+    world.start()
+    world.run(20_000)
+    (leader,) = (node for node in world.nodes.values() if node.is_leader)
+    assert leader.epoch > stalled_epochs[0]
+    world.check_converged()
