@@ -72,6 +72,8 @@ class ConnectionOwner(Protocol):
     loop: asyncio.AbstractEventLoop
     clock: Clock
     max_request_bytes: int
+    has_ended: bool
+    """It has closed its connections. It no longer knows those that their clients had closed before."""
 
     def connected(self, connection: ServerConnection) -> None:
         """The transport is open."""
@@ -447,7 +449,7 @@ class ServerConnection(asyncio.Protocol):
             self._listener.loop.call_soon(self._go_on)
 
     def _go_on(self) -> None:
-        if self._have and not self._is_muted:
+        if self._have and not self._is_muted and not self._listener.has_ended:
             self._begin_requests(self._take_waiting())
 
     def _regulate_reading(self) -> None:

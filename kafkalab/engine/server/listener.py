@@ -68,6 +68,7 @@ class Listener:
         self.loop = loop
         self.clock = clock
         self.max_request_bytes = max_request_bytes
+        self.has_ended = False
         self._node_id = node_id
         self._sink = sink
         self._sampler = sampler
@@ -222,12 +223,14 @@ class Listener:
 
     def end(self) -> None:
         """Close all connections after their responses were sent."""
+        self.has_ended = True
         self.stop_accepting()
         for connection in list(self._connections):
             connection.end()
 
     def reset(self) -> None:
         """Reset all connections, as the end of a killed process does."""
+        self.has_ended = True
         self.stop_accepting()
         for connection in list(self._connections):
             connection.reset()

@@ -17,7 +17,7 @@ import pytest
 from kafkalab.engine.protocol import codec
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.server.connection import TURN_REQUESTS_MAX, WAITING_BYTES_MAX, ServerConnection
-from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS
+from kafkalab.engine.server.listener import IDLE_LOOK_MIN_MS, Listener
 from kafkalab.engine.telemetry.events import BadInput, HandshakeFailed, RequestFailed
 from tests.support.fakes.manual_clock import ManualClock
 
@@ -95,6 +95,18 @@ async def test_little_is_read_of_what_comes_behind_a_request_that_waits_and_all_
     served.kept[0].respond({"cluster_id": "first", "brokers": [], "topics": []})
     assert [(await answer(reader))[0] for _ in range(count)] == list(range(count))
     writer.close()
+
+
+@pytest.mark.parametrize("ending", [Listener.end, Listener.reset])
+async def test_a_node_that_has_ended_begins_nothing_for_a_client_that_has_left(served: Served, ending: Callable[[Listener], None]) -> None:
+    connection = ServerConnection(served.listener, 1)
+    connection.connection_made(_Nowhere())
+    connection.data_received(metadata(1, "wait") + metadata(2, "wait"))
+    connection.connection_lost(None)
+    served.kept[0].respond({"cluster_id": "first", "brokers": [], "topics": []})
+    ending(served.listener)
+    await asyncio.sleep(0)
+    assert kept(served) == [1]
 
 
 @pytest.mark.parametrize("reset", [False, True], ids=["closed", "reset"])
