@@ -45,8 +45,10 @@ def lesson(
     entries = [entry for name in names or [ALL] for entry in _find(name, language)]
     try:
         if check:
-            from kafkalab.cli.lesson_check import check_lessons
+            from kafkalab.cli.lesson_check import check_lessons, first_mistakes
 
+            if mistakes := first_mistakes(entries):
+                _refuse(*mistakes)
             is_done = check_lessons(entries, jobs=jobs, runs=runs, is_verbose=verbose, say=typer.echo)
         elif not names or _is_collection(names[0], entries[0]):
             _list(entries)
@@ -62,8 +64,9 @@ def lesson(
     raise typer.Exit(0 if is_done else EXIT_FAILED)
 
 
-def _refuse(reason: str) -> NoReturn:
-    typer.echo(f"kafkalab lesson: {one_line(reason)}", err=True)
+def _refuse(*reasons: str) -> NoReturn:
+    for reason in reasons:
+        typer.echo(f"kafkalab lesson: {one_line(reason)}", err=True)
     raise typer.Exit(EXIT_USAGE)
 
 

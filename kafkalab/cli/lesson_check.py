@@ -13,27 +13,41 @@ from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.texts import one_line
 from kafkalab.lessons.catalogue import LessonEntry, original_of
 from kafkalab.lessons.check import prove
+from kafkalab.lessons.errors import LessonError
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.reader import read_lesson
 from kafkalab.lessons.stage import own_stage
+from kafkalab.lessons.waits import silent_waits
 from kafkalab.scenarios.stage import Violated
+
+
+def first_mistakes(entries: Sequence[LessonEntry]) -> list[str]:
+    """The first mistake of each lesson that has one, in its file or in any of its translations."""
+    mistakes = []
+    for entry in entries:
+        try:
+            entry.read()
+            for path in sorted(entry.path.parent.glob(f"{glob.escape(entry.id)}.[a-z][a-z]{entry.path.suffix}")):
+                read_lesson(*original_of(path, entry.language))
+        except LessonError as e:
+            mistakes.append(str(e))
+    return mistakes
 
 
 def check_lessons(entries: Sequence[LessonEntry], *, jobs: int, runs: int, is_verbose: bool, say: Callable[[str], None]) -> bool:
     """Play each lesson, and print a line for each run. Returns whether all have passed.
 
-    :raises LessonError: for a mistake in a file or in any of its translations, before a cluster is started.
+    :raises LessonError: for a mistake in a file, before a cluster is started.
     """
     lessons = [entry.read() for entry in entries]
-    for entry in entries:
-        for path in entry.path.parent.glob(f"{glob.escape(entry.id)}.[a-z][a-z]{entry.path.suffix}"):
-            read_lesson(*original_of(path, entry.language))
     ending, width = threading.Event(), max(len(lesson.id) for lesson in lessons)
 
     def play(lesson: Lesson) -> bool:
         began_s, outcome = time.monotonic(), "passed"
         printer = LessonPrinter(lambda line: say(f"{time.monotonic() - began_s:6.1f} s  {line}") if is_verbose and line else None)
         try:
+            if waits := silent_waits(lesson):
+                raise Violated("; ".join(waits))
             with own_stage(lesson.options) as stage:
                 prove(lesson, stage, printer.show, ending)
         except (Violated, HostError) as e:

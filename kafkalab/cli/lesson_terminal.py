@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import queue
 import shutil
 import textwrap
@@ -14,6 +15,8 @@ from typing import Final
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.common.texts import one_line
 from kafkalab.lessons.catalogue import LessonEntry
+from kafkalab.lessons.equivalents import ORDER_COMMENT
+from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.play import LOOK_INTERVAL_S, LessonPlay
 from kafkalab.lessons.progress import LessonProgress
 from kafkalab.lessons.stage import own_stage
@@ -23,6 +26,7 @@ from kafkalab.lessons.view import LessonView, Phase, StepView
 WIDTH_MAX: Final = 100
 HELP: Final = "Type hint, do (it is done for you), tools, python, quit, an order (kill 1), or show and a reading (show isr orders-0)."
 QUIT: Final = "quit"
+_WORDS: Final = ("hint", "do", "tools", "python", "help", "show", QUIT)
 
 Say = Callable[[str], None]
 
@@ -45,6 +49,8 @@ class LessonPrinter:
         """Print lines that are to be copied."""
         for line in code.splitlines():
             self._say(f"    {one_line(line.expandtabs(4))}")
+        if ORDER_COMMENT in code:
+            self.text("You can type KafkaLab's orders here, in this terminal.")
 
     def show(self, view: LessonView) -> None:
         last, self._last = self._last or LessonView(title="", steps=view.steps), view
@@ -136,8 +142,15 @@ def learn(entry: LessonEntry, lines: Iterable[str], say: Say) -> bool:
 def _read_lines(lines: Iterable[str], typed: queue.SimpleQueue[str]) -> None:
     with suppress(OSError, ValueError):
         for line in lines:
-            typed.put(line.strip())
+            typed.put(_meant(line.strip()))
     typed.put(QUIT)
+
+
+def _meant(line: str) -> str:
+    """A line without what a learner copies from the screen along with an order or the number of a choice."""
+    if line.lower() in _WORDS:
+        return line.lower()
+    return number if (number := line.rstrip(").")).isdigit() else line.removeprefix(ORDER_COMMENT)
 
 
 def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[tuple[int, int]]) -> None:
@@ -150,14 +163,18 @@ def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[
         play.next()
     elif line == "do" and step.can_do:
         play.do_it()
+        if step.can_test and not play.view.problem:
+            printer.text(step.button, "The change is made. Press Enter: ")
     elif line == "hint":
         number = next((number for number in range(len(step.hints)) if (view.index, number) not in shown_hints), len(step.hints) - 1)
         shown_hints.add((view.index, number))
         printer.text(step.hints[number] if step.hints else "This step has no hint.")
     elif line in ("tools", "python"):
         printer.code((step.tools if line == "tools" else step.python) or "This step has none.")
-    elif line in ("", "do", "help") or line.isdigit():
-        printer.text(f"Type a number from 1 to {len(step.choices)}." if view.phase is Phase.ASKING else HELP)
+    elif line == "help":
+        printer.text(HELP)
+    elif line in ("", "do") or line.isdigit():
+        printer.text(_what_is_next(view))
     else:
         try:
             if line.split()[0] == "show":
@@ -166,4 +183,13 @@ def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[
                 play.give(line)
                 printer.text("" if play.view.problem else "OK")
         except ValueError as e:
-            printer.text(f"{e} {HELP}")
+            near = [] if line in _WORDS else difflib.get_close_matches(line.lower(), _WORDS, cutoff=0.75)
+            printer.text(f"{unknown_word(line, near) if near else e} {HELP}")
+
+
+def _what_is_next(view: LessonView) -> str:
+    if view.phase is Phase.ASKING:
+        return f"Type a number from 1 to {len(view.step.choices)}."
+    if view.step.can_test:
+        return f"Press Enter when you are ready: {view.step.button}"
+    return "Press Enter to go on." if view.step.can_go_on else f"The cluster is not yet as this step asks. {HELP}"

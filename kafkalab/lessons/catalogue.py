@@ -30,6 +30,8 @@ PARTS: Final[Mapping[str, str]] = {
     MYSTERIES: translatable("Mysteries"),
 }
 """The titles of the course's parts, in order."""
+_NO_LESSONS: Final = (".", "~$")
+"""How the names of hidden files and of Word's lock files begin."""
 _TRANSLATION: Final = re.compile(r".+\.[a-z]{2}")
 
 
@@ -88,7 +90,7 @@ def course(language: str = "en") -> list[LessonEntry]:
 def lessons_in(folder: Path, language: str = "en") -> list[LessonEntry]:
     """The lessons of a folder by their names; none if it cannot be read. A README is no lesson."""
     try:
-        paths = sorted(path for path in folder.iterdir() if path.suffix.lower() == ".md" and not path.name.startswith("."))
+        paths = sorted(path for path in folder.iterdir() if path.suffix.lower() == ".md" and not path.name.startswith(_NO_LESSONS))
     except OSError:
         return []
     originals = (path for path in paths if original_of(path, language)[0] == path)

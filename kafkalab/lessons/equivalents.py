@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from kafkalab.engine.client import tool_lines
 from kafkalab.engine.cluster.command import Call
@@ -12,6 +13,8 @@ from kafkalab.lessons.client_code import client_code
 from kafkalab.lessons.orders import CommandOrder, LessonOrder
 from kafkalab.lessons.readings import Situation
 
+ORDER_COMMENT: Final = "# KafkaLab's order: "
+
 
 def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[str, str]:
     """The command lines and the Python code. An order that is no plain use of a tool is also given as it is typed."""
@@ -20,7 +23,7 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
         for order in orders:
             if not isinstance(order, CommandOrder):
                 continue
-            call, comment = order.call(situation), f"# KafkaLab's order: {one_line(order.text(situation))}"
+            call, comment = order.call(situation), ORDER_COMMENT + one_line(order.text(situation))
             if call.name in COMMANDS:
                 tools += [tool_lines.command_line(words, situation.now.snapshot.bootstrap_servers) for words in _tools(call)] or [comment]
                 python.append(call.python)

@@ -15,6 +15,7 @@ from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situation, read_reading, read_words
 from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
+from kafkalab.lessons.typography import check_quotes
 from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
 
 SECONDS_MAX: Final = 600
@@ -69,7 +70,9 @@ def read_order(line: str, names: set[str]) -> LessonOrder:
     :raises ValueError: with the nearest valid word, or the right form.
     """
     verb = line.split()[0]
-    words = read_words(line, names, has_quotes=verb not in ("wait", "remember"))
+    if has_quotes := verb not in ("wait", "remember"):
+        check_quotes(line)
+    words = read_words(line, names, has_quotes=has_quotes)
     if verb == "wait":
         if len(words) > 2 and str(words[-2]) == "at-most":
             return WaitOrder(read_condition(words[1:-2], names), read_seconds(str(words[-1])))

@@ -18,11 +18,12 @@ FILE_BYTES_MAX: Final = 256 * 1024
 LINE_LENGTH_MAX: Final = 4_000
 LABELS: Final = ("Hint", "Question", "Button", "Wait", "Then", "Failed", "Unexpected")
 
-_HEADING: Final = re.compile(r"(#+)\s+(.*)")
+_HEADING: Final = re.compile(r"(#+)(?:\s+|(?<=##)(?=[^#]))(.*)")
 _ID: Final = re.compile(r"\{#([^{}]*)\}$")
 _LABEL: Final = re.compile(rf"({'|'.join(LABELS)}):\s*(.*)")
-_CHOICE: Final = re.compile(r"[-*] \[([ xX])\]\s+(.*)")
-_ITEM: Final = re.compile(r"[-*] +(.*)")
+_BOLD_LABEL: Final = re.compile(r"^\*\*(\w+)(?::\*\*|\*\*:)")
+_CHOICE: Final = re.compile(r"[-*]\s+\[([ xX])\]\s+(.*)")
+_ITEM: Final = re.compile(r"[-*]\s+(.*)")
 _UNPRINTABLE: Final = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ue000\ue001]")
 """Control characters would reach the terminal. The last two mark readings while Markdown is parsed."""
 
@@ -95,6 +96,8 @@ def read_outline(path: Path) -> list[SourceSection]:
         if block is not None:
             if line == "```":
                 block = None
+            elif line.startswith("```"):
+                raise _not_closed(path, block)
             else:
                 block.lines.append(raw.rstrip())
         elif not line:
@@ -107,6 +110,8 @@ def read_outline(path: Path) -> list[SourceSection]:
             passage = continued = None
         elif not sections:
             raise _no_title(path, number)
+        elif line == "```":
+            raise LessonError(path, number, translatable("A block begins with ```lesson, ```sh or ```python. This line closes none."))
         elif line.startswith("```"):
             block = SourceBlock(number, line[3:].strip(), [])
             sections[-1].blocks.append(block)
@@ -117,7 +122,7 @@ def read_outline(path: Path) -> list[SourceSection]:
                 sections[-1].right.append(len(continued))
             continued.append(SourceText(number, choice[2]))
         else:
-            label, item = _LABEL.fullmatch(line), _ITEM.fullmatch(line)
+            label, item = _LABEL.fullmatch(_BOLD_LABEL.sub(r"\1:", line)), _ITEM.fullmatch(line)
             if continued is not None and not label and not item:
                 continued[-1] = continued[-1]._replace(text=f"{continued[-1].text} {line}".strip())
                 continue
@@ -127,10 +132,14 @@ def read_outline(path: Path) -> list[SourceSection]:
             continued = passage.paragraphs
             continued.append(SourceText(number, label[2] if label else item[1] if item else line, item is not None))
     if block is not None:
-        raise LessonError(path, block.line, translatable("This block is not closed by a line with ```."))
+        raise _not_closed(path, block)
     if not sections:
         raise _no_title(path, 1)
     return sections
+
+
+def _not_closed(path: Path, block: SourceBlock) -> LessonError:
+    return LessonError(path, block.line, translatable("This block is not closed by a line with ```."))
 
 
 def _no_title(path: Path, line: int) -> LessonError:

@@ -24,6 +24,7 @@ from kafkalab.lessons.settings import check_broker_settings
 from kafkalab.lessons.sights import check_control, check_page
 from kafkalab.lessons.syllabus import COURSE_IDS, MINUTES_DEFAULT
 from kafkalab.lessons.text import read_spans
+from kafkalab.lessons.typography import read_typed
 from kafkalab.scenarios.stage import QUICK
 
 SETTINGS: Final[Mapping[str, object]] = {**QUICK, "transaction.state.log.num.partitions": 1, "group.initial.rebalance.delay.ms": 0}
@@ -118,11 +119,16 @@ def _check_translation(source: SourceFile, words: SourceFile) -> None:
 
 
 def _check_labels(path: Path, section: SourceSection) -> None:
-    """A misspelt label would show its hint or its answer as a part of the text."""
+    """A misspelt label would show its hint or its answer as a part of the text, and a block without fences its orders."""
     for passage in section.passages:
         for paragraph in passage.paragraphs[bool(passage.label) :]:
             word = _LIKE_A_LABEL.match(paragraph.text)
-            if word and not paragraph.is_item and difflib.get_close_matches(word[1].capitalize(), LABELS, cutoff=0.75):
+            if word is None or paragraph.is_item:
+                continue
+            if word[1] in (*HEAD_KEYS, *STEP_KEYS):
+                text = translatable("'{key}:' belongs between a line with ```lesson and a line with ```.")
+                raise LessonError(path, paragraph.line, text.format(key=word[1]))
+            if difflib.get_close_matches(word[1].capitalize(), LABELS, cutoff=0.75):
                 raise LessonError(path, paragraph.line, str(unknown_word(word[1], LABELS)))
 
 
@@ -209,7 +215,7 @@ class SectionReader:
         for line, name, text in self._section.entries:
             if name == key:
                 with at_line(self._path, line):
-                    found.append(read(text))
+                    found.append(read_typed(text, read))
         return tuple(found)
 
     def value(self, key: str, read: Callable[[str], T], default: T) -> T:

@@ -4,16 +4,16 @@ import os
 import re
 import subprocess
 import sys
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 
 import psutil
 import pytest
 from typer.testing import CliRunner
 
-from kafkalab.cli import commands
+from kafkalab.cli import commands, lesson_terminal
 from kafkalab.lessons import progress
-from kafkalab.lessons.catalogue import course
-from tests.support.lessons import EXAMPLE, lesson_file
+from kafkalab.lessons.catalogue import course, entry_of
+from tests.support.lessons import EXAMPLE, PlayedCluster, lesson_file
 from tests.support.waiting import WAIT_S, wait_for
 
 
@@ -39,6 +39,33 @@ def test_mistakes_are_refused_before_a_cluster_starts(tmp_path):
     }.items():
         result = lesson(*words)
         assert result.exit_code == 2 and told in result.output
+
+
+def test_the_check_names_a_mistake_of_each_file(tmp_path):
+    for name in ("a.md", "b.md"):
+        lesson_file(tmp_path, "# Title", name)
+    result = lesson("--check", tmp_path)
+    assert result.exit_code == 2 and re.findall(r"(\w)\.md:1: A lesson needs a step", result.output) == ["a", "b"]
+
+
+def test_the_check_fails_a_wait_without_a_countdown(tmp_path):
+    result = lesson("--check", lesson_file(tmp_path, "# Title\n## Step\n~~~\nuntil: fenced 1 = no\n~~~"))
+    assert result.exit_code == 1 and "FAILED: step 1 (line 2): it only waits, so it needs 'countdown:' and 'Wait:'" in result.output
+
+
+def test_the_terminal_takes_what_it_has_shown_and_says_what_is_next(tmp_path, monkeypatch):
+    cluster, said = PlayedCluster(), []
+    cluster.bootstrap_servers = ""
+    monkeypatch.setattr(lesson_terminal, "own_stage", lambda options: nullcontext(cluster.stage))
+    steps = (
+        "## Kill\n~~~\ndo: kill 1\nuntil: state 1 = killed\nexpect: state 2 = running\n~~~\nQuestion: Well?\n- [x] Yes\n- [ ] No\n"
+        "## Task\n~~~\ndo: restart 1\ntest: pause 2\nuntil: state 1 = running\n~~~\nButton: Try\nFailed: No."
+    )
+    typed = ["hnit", "1)", "", "# KafkaLab's order: kill 1", "", "Do"]
+    assert not lesson_terminal.learn(entry_of(lesson_file(tmp_path, f"# Title\n{steps}")), typed, said.append)
+    assert cluster.calls == ["lab.kill(1)", "lab.restart(1)"]
+    for told in ("word is 'hint'", "type KafkaLab's orders here", "not yet as this step asks", "Right.", "The change is made"):
+        assert told in " ".join(said)
 
 
 @pytest.mark.thorough

@@ -14,6 +14,7 @@ from kafkalab.lessons.quantities import QUANTITIES
 from kafkalab.lessons.reader import HEAD_KEYS, STEP_KEYS, read_lesson
 from kafkalab.lessons.settings import WITH_WORDS
 from kafkalab.lessons.sights import CONTROLS, PAGES
+from kafkalab.lessons.waits import silent_waits
 from kafkalab.workload.orders import CLIENT_ORDERS
 from tests.support.lessons import EXAMPLE, MANUAL_PAGE, lesson_file
 
@@ -37,6 +38,19 @@ def test_files_of_windows_editors_are_the_same_lesson(tmp_path, mark, encoding):
     plain = read_lesson(path)
     path.write_bytes(mark + EXAMPLE.replace("\n", "\r\n").encode(encoding))
     assert read_lesson(path) == plain
+
+
+@pytest.mark.parametrize(
+    ("usual", "typed"), [("## Kill", "##Kill"), ("Hint:", "**Hint:**"), ("Then:", "**Then**:"), ("- [x] ", "-\t[x]\t"), ("do: ", "\tdo:\t")]
+)
+def test_other_ways_of_typing_are_the_same_lesson(tmp_path, usual, typed):
+    assert read_lesson(lesson_file(tmp_path, EXAMPLE.replace(usual, typed))) == read_lesson(lesson_file(tmp_path, EXAMPLE))
+
+
+def test_curly_quotation_marks_and_dashes_can_be_in_a_value(tmp_path):
+    value = "say \u201chello\u201d \u2013 twice"
+    lesson = read_lesson(lesson_file(tmp_path, EXAMPLE.replace("order {{seq}}", value)))
+    assert str(lesson.steps[0].do[0].words[2]) == value
 
 
 @pytest.mark.parametrize(
@@ -74,6 +88,13 @@ def test_files_of_windows_editors_are_the_same_lesson(tmp_path, mark, encoding):
         ("until: isr-size orders-0 = 3", "until: events LogTruncate > 0", "'LogTruncated'"),
         ("until: isr-size orders-0 = 3", "until: events LogTruncated topik=a > 0", "'topic'"),
         ("until: isr-size orders-0 = 3", "until: requests api:Produse > 0", "Produce"),
+        ("'order {{seq}}'", "\u2018order {{seq}}\u2019", "Write ' in the place of \u2018"),
+        ("'order {{seq}}'", "tea key=\u201cann\u201d", 'Write " in the place of \u201c'),
+        ("isr-size orders-0", "isr-size orders\u20130", "Write - in the place of \u2013"),
+        ("acknowledged orders >= 3", "acknowledged orders ≥ 3", "Write >= in the place of ≥"),
+        ("```lesson\npage", "```\npage", "A block begins with ```lesson"),
+        ("```lesson\ndo: restart {old}\nuntil: isr-size orders-0 = 3\n```", "do: restart {old}", "'do:' belongs between"),
+        ("```lesson\nminutes: 3", "```lesson\nminutes: 3\n\n## Step\n```lesson", "This block is not closed"),
         ("countdown: 2", "countdown: soon", "number of seconds"),
         ("Hint: Press", "Hnit: Press", "'Hint'"),
         ("Hint: Press", "Failed: Press", "also needs 'test:'"),
@@ -170,6 +191,7 @@ def test_a_translation_that_does_not_match_is_refused(tmp_path, right, wrong, to
 def test_a_teachers_folder_is_listed_with_its_mistakes(tmp_path):
     for name, text in {"my-lesson.md": EXAMPLE, "my-lesson.ko.md": KOREAN, "README.md": "# Read me", "notes.md": "?", "a.txt": ""}.items():
         lesson_file(tmp_path, text, name)
+    lesson_file(tmp_path, "\0", "~$my-lesson.md")
     good, bad = lessons_in(tmp_path, "ko")
     assert (good.title, good.intro, good.minutes, good.key) == ("브로커", "소개", 3, str(good.path.resolve()))
     assert bad.problem.startswith(f"{tmp_path / 'notes.md'}:1: ")
@@ -195,4 +217,5 @@ def test_the_manual_has_the_whole_vocabulary():
 
 def test_every_lesson_of_the_course_is_read_in_both_languages():
     for english, korean in zip(course(), course("ko"), strict=True):
-        assert english.read().title == english.title != korean.title == korean.read().title
+        assert (lesson := english.read()).title == english.title != korean.title == korean.read().title
+        assert silent_waits(lesson) == []

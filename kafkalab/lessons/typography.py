@@ -1,0 +1,48 @@
+"""The characters that a word processor puts in the place of typed ones. They look right in an order, and mean something else."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Final, TypeVar
+
+from kafkalab.engine.common.texts import translatable
+
+_TYPED: Final = {
+    **dict.fromkeys("\u2018\u2019\u201a", "'"),
+    **dict.fromkeys("\u201c\u201d\u201e", '"'),
+    **dict.fromkeys("\u2010\u2011\u2013\u2014\u2212", "-"),
+    "≥": ">=",
+    "≤": "<=",
+    "≠": "!=",
+}
+_QUOTED: Final = re.compile("'[^']*'|\"[^\"]*\"")
+_OPENING_QUOTE: Final = re.compile("[\\s=]([\u2018\u201a\u201c\u201e])")
+
+T = TypeVar("T")
+
+
+def check_quotes(order: str) -> None:
+    """:raises ValueError: when a word begins with a curly quotation mark, which would become a part of its value."""
+    if found := _OPENING_QUOTE.search(_QUOTED.sub("_", order)):
+        raise _replaced(found[1])
+
+
+def read_typed(text: str, read: Callable[[str], T]) -> T:
+    """Read a line.
+
+    :raises ValueError: that of ``read``, or one that names the character if the line is right with the typed one.
+    """
+    try:
+        return read(text)
+    except ValueError as e:
+        try:
+            read(text.translate(str.maketrans(_TYPED)))
+        except ValueError:
+            raise e from None
+        raise _replaced(next(character for character in text if character in _TYPED)) from None
+
+
+def _replaced(character: str) -> ValueError:
+    text = translatable("Write {typed} in the place of {character}, which is a word processor's character.")
+    return ValueError(text.format(typed=_TYPED[character], character=character))

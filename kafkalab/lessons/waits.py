@@ -1,0 +1,55 @@
+"""Finds the steps in which a learner may wait long without being told for what.
+
+It judges by the file and not by a clock, so its verdict is the same on a busy machine.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Sequence
+from typing import Final
+
+from kafkalab.lessons.lesson import Lesson, LessonStep
+from kafkalab.lessons.orders import CommandOrder, LessonOrder, WaitOrder
+
+PATIENCE_S: Final = 8
+"""A longer wait needs a countdown."""
+_SESSION: Final = "broker.session.timeout.ms"
+_SILENT_ENDS: Final = ("kill", "pause", "power-loss")
+_AFTER_FENCING: Final = ("fenced", "leader", "leader-epoch", "leader-share", "isr", "isr-size", "under-replicated")
+_AFTER_EVICTION: Final = ("members", "idle-members", "generation", "group-state")
+
+
+def silent_waits(lesson: Lesson) -> list[str]:
+    """Each step that lacks a countdown, with its line and the reason."""
+    return [
+        f"step {step.id} (line {step.line}): {reason}, so it needs 'countdown:' and 'Wait:'"
+        for step in lesson.steps
+        if step.countdown is None and (reason := _long_wait(lesson, step))
+    ]
+
+
+def _long_wait(lesson: Lesson, step: LessonStep) -> str:
+    if step.until and not step.do:
+        return "it only waits"
+    if step.steady_s > PATIENCE_S:
+        return f"'steady' is over {PATIENCE_S} s"
+    if step.button and step.steady_s + _longest_s(step.test or step.do) > PATIENCE_S:
+        return f"its {'trial' if step.test else 'button'} may wait for over {PATIENCE_S} s"
+    if _gives(step.do, _SILENT_ENDS) and _awaits(step, _AFTER_FENCING) and int(lesson.options.config[_SESSION]) > PATIENCE_S * 1000:
+        return f"it waits for {_SESSION}, which is over {PATIENCE_S} s"
+    if _gives(step.do, ["crash-program"]) and _awaits(step, _AFTER_EVICTION):
+        return "it waits for the session of a crashed consumer"
+    return ""
+
+
+def _longest_s(orders: Sequence[LessonOrder]) -> float:
+    return sum(order.at_most_s or math.inf for order in orders if isinstance(order, WaitOrder))
+
+
+def _gives(orders: Sequence[LessonOrder], verbs: Collection[str]) -> bool:
+    return any(isinstance(order, CommandOrder) and str(order.words[0]) in verbs for order in orders)
+
+
+def _awaits(step: LessonStep, quantities: Collection[str]) -> bool:
+    return any(one.reading.name in quantities for condition in step.until for all_of in condition.alternatives for one in all_of)
