@@ -363,16 +363,32 @@
   <context>
     <name>kafkalab/ui/features/faults/isolations.py</name>
     <message>
+      <source>the controllers</source>
+      <translation>모든 컨트롤러</translation>
+    </message>
+    <message>
       <source>Isolate {node} from the controllers</source>
       <translation>{node}을(를) 컨트롤러로부터 격리</translation>
+    </message>
+    <message>
+      <source>the other controllers</source>
+      <translation>다른 컨트롤러</translation>
     </message>
     <message>
       <source>Isolate {node} from the other controllers</source>
       <translation>{node}을(를) 다른 컨트롤러로부터 격리</translation>
     </message>
     <message>
+      <source>the brokers</source>
+      <translation>모든 브로커</translation>
+    </message>
+    <message>
       <source>Isolate {node} from the brokers</source>
       <translation>{node}을(를) 브로커로부터 격리</translation>
+    </message>
+    <message>
+      <source>the other brokers</source>
+      <translation>다른 브로커</translation>
     </message>
     <message>
       <source>Isolate {node} from the other brokers</source>

@@ -83,6 +83,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
       <source>Cause</source>
       <translation>원인</translation>
     </message>

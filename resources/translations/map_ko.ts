@@ -223,6 +223,10 @@
       <translation>컨트롤러, 브로커, 클라이언트가 시작되면 여기에 표시됩니다.</translation>
     </message>
     <message>
+      <source>Clients appear here when they connect.</source>
+      <translation>클라이언트가 연결되면 여기에 표시됩니다.</translation>
+    </message>
+    <message>
       <source>Brokers do not tell a client about other clients.</source>
       <translation>브로커는 다른 클라이언트의 정보를 알려 주지 않습니다.</translation>
     </message>

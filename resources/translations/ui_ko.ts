@@ -4180,8 +4180,8 @@
       <translation>명령 팔레트</translation>
     </message>
     <message>
-      <source>Run a command, or go to a broker, topic, partition, group or client</source>
-      <translation>명령 실행 또는 브로커, 토픽, 파티션, 그룹, 클라이언트로 이동</translation>
+      <source>Run a command, go to a broker, topic, group or client, or look up a term</source>
+      <translation>명령 실행, 브로커·토픽·그룹·클라이언트로 이동, 용어 찾기</translation>
     </message>
     <message>
       <source>Command or name</source>

@@ -19,6 +19,10 @@
   <context>
     <name>kafkalab/ui/features/why/panel.py</name>
     <message>
+      <source>Show the request</source>
+      <translation>요청 보기</translation>
+    </message>
+    <message>
       <source>Copy</source>
       <translation>복사</translation>
     </message>
