@@ -11,6 +11,7 @@ from pytestqt.qtbot import QtBot
 
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.levels import FindingsKey
+from kafkalab.ui.features.failover.failover_view import FailoverView
 from kafkalab.ui.features.findings.feature import FINDINGS
 from kafkalab.ui.features.glossary.card import TermCard, card_of
 from kafkalab.ui.features.map.tour import Tour, TourStop, spare_broker
@@ -158,8 +159,11 @@ def test_the_tour_shows_a_failover_and_restarts_the_broker(
     cluster.run(model, 15_000)
     window.refresh()
     assert tour.title.text() == "The stars have moved" and "gave up on broker 2" in tour.text.text()
+    cluster.run(model, 60_000, 1_000)
     tour.next.click()
     assert window.stage.tab.key == "failover" and host.asked == [("kill", 2)]
+    bands = window.findChild(FailoverView)
+    assert bands is not None and bands.right_ms - bands.span_ms < model.nodes[2].since_ms < bands.right_ms, "also for a slow reader"
     tour.next.click()
     assert tour.stop is TourStop.CLIENTS and "127.0.0.1:9092." in tour.text.text()
     tour.next.click()

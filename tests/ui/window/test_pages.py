@@ -16,6 +16,7 @@ from kafkalab.engine.cluster.errors import RequestRefused
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
+from kafkalab.engine.telemetry.starvation import StarvationBegan
 from kafkalab.ui.bridge.command_gateway import describe_failure
 from kafkalab.ui.itemmodels.roles import LinkRole
 from kafkalab.ui.main_window import MainWindow
@@ -141,6 +142,8 @@ def test_the_offers_of_the_first_start_go_when_used_or_dismissed(
     with qtbot.waitSignal(window.gateway.finished):
         QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Kill broker 2"])
     assert host.asked == [("kill", 2)]
+    model.apply([StarvationBegan(at_ms=model.now_ms, node_id=-1, wait_ms=800.0)], {}, 0, model.now_ms)
+    assert model.notice is not None, "the notice of a busy machine leaves the offers in view"
     window = make_window()
     assert list(offers(window)) == ["Take the tour", "Connect your client", "Dismiss"]
     QTest.mouseClick(map_of(window), Qt.MouseButton.LeftButton, pos=offers(window)["Dismiss"])

@@ -29,7 +29,7 @@ from kafkalab.ui.features.map.controller_hexagons import (
 from kafkalab.ui.features.map.fault_lines import FaultLine, draw_fault_lines, lay_fault_lines
 from kafkalab.ui.features.map.layout import StageLayout, lay_out
 from kafkalab.ui.features.map.notice_card import draw_notice
-from kafkalab.ui.features.map.offers import Offers
+from kafkalab.ui.features.map.offers import Offers, with_offers
 from kafkalab.ui.features.map.selection_ring import draw_selection_ring
 from kafkalab.ui.features.map.traffic_wires import TrafficWires, redraw_wires
 from kafkalab.ui.features.map.votes import draw_votes, has_fresh_votes
@@ -269,7 +269,7 @@ class ClusterView(PaintedView):
         for line in self._fault_lines:
             self.regions.add(fault_region(line, model))
         self._offered = None if self._offers is None else self._offers.notice()
-        if (notice := None if self.hides_notice else model.notice or self._offered) is not None:
+        if (notice := None if self.hides_notice else with_offers(model.notice, self._offered)) is not None:
             for region in draw_notice(painter, places, notice, theme, self.why_no_commands()):
                 self.regions.add(region)
         if notice is None or legend_height:

@@ -28,6 +28,13 @@ def is_own_cluster(context: WindowContext) -> bool:
     return context.has_cluster and context.cluster.attachment is None and context.settings.flag("offers", True)
 
 
+def with_offers(notice: Notice | None, offered: Notice | None) -> Notice | None:
+    """A notice without links, as that of a busy machine is, shares its card with the offers. Any other takes their place."""
+    if notice is None or offered is None or notice.actions:
+        return notice or offered
+    return Notice(f"{notice.text} {offered.text}", offered.actions, notice.tone)
+
+
 class Offers(QObject):
     """They stand in the notice's place while all brokers are in service."""
 

@@ -18,6 +18,7 @@ from kafkalab.ui.features.map.cluster_view import ClusterView
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import HealthLevel, NodeState
 from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext
@@ -145,7 +146,10 @@ class Tour(QDockWidget):
     def _enter(self, stop: TourStop) -> None:
         self.stop, context = stop, self._context
         context.player.go_live()
-        context.show_page(CLUSTER, "failover" if stop is TourStop.FAILOVER else "main")
+        if stop is TourStop.FAILOVER:
+            context.show_link(Link.failover())  # goes back to the gap, which a slow reader has let pass out of view
+        else:
+            context.show_page(CLUSTER, "main")
         if stop is TourStop.KILL and (broker := spare_broker(context.cluster)) is not None:
             # Without an answer the wait has no countdown.
             Query(context, self, str).ask(partial(broker_value, broker=broker.node_id, name=SESSION_TIMEOUT), self._take_session)
