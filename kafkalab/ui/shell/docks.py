@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QDockWidget, QMainWindow, QWidget
 
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.widgets.basic import DockTitle
+from kafkalab.ui.widgets.form import GUIDE_DOCK
 
 SIDEBAR: Final = translatable("Sidebar")
 INSPECTOR: Final = translatable("Inspector")
@@ -57,7 +58,7 @@ class Docks:
     def add_guide(self, panel: QWidget) -> None:
         """Put a lesson's panel at the right edge, where it stays."""
         self.guide = QDockWidget(self._window, features=QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
-        self.guide.setObjectName("dock.guide")
+        self.guide.setObjectName(GUIDE_DOCK)
         # Otherwise it would take the inspector's width each time that closes.
         panel.setFixedWidth(GUIDE_WIDTH)
         self.guide.setWidget(panel)

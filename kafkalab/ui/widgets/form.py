@@ -8,6 +8,7 @@ from itertools import pairwise
 from typing import Any, Final, TypeVar
 
 from PySide6.QtCore import QObject, Qt, QTimer, Signal
+from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import (
     QAbstractButton,
     QComboBox,
@@ -33,6 +34,8 @@ from kafkalab.ui.widgets.basic import label, set_role
 from kafkalab.ui.widgets.boxes import hbox, vbox
 
 _log = logging.getLogger(__name__)
+GUIDE_DOCK: Final = "dock.guide"
+"""The object name of a lesson's panel."""
 
 Result = TypeVar("Result")
 Field = TypeVar("Field", bound=QWidget)
@@ -182,6 +185,18 @@ class FormDialog(QDialog):
         self.show()
         self.raise_()
         self.activateWindow()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Step aside for a lesson's panel, as far as the window reaches: the panel says what to enter here."""
+        super().showEvent(event)
+        parent = self.parentWidget()
+        if event.spontaneous() or parent is None:
+            return
+        window = parent.window()
+        if (guide := window.findChild(QWidget, GUIDE_DOCK)) is not None and guide.isVisible():
+            left = guide.mapToGlobal(guide.rect().topLeft()).x() - self.frameGeometry().width()
+            if left < self.x():
+                self.move(max(left, window.x()), self.y())
 
     # --- checking and submitting ---------------------------------------------------------------------
 

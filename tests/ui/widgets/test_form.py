@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QLineEdit
+from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
 from kafkalab import ui
 from kafkalab.ui.bridge.jobs import Job, Jobs
-from kafkalab.ui.widgets.form import FormDialog
+from kafkalab.ui.widgets.form import GUIDE_DOCK, FormDialog
 
 pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
@@ -88,3 +88,14 @@ def test_the_work_of_a_form_beside_the_window_can_be_stopped(qtbot: QtBot, form:
     form.stop_button.click()
     qtbot.waitUntil(lambda: not form.is_running)
     assert form.status.text() == "Stopped." and form.name.isEnabled() and form.close_button.text() == "Cancel"
+
+
+@pytest.mark.parametrize(("width", "left"), [(460, 40), (600, 0)])
+def test_a_dialog_steps_aside_for_a_lessons_panel_within_the_window(qtbot: QtBot, width: int, left: int) -> None:
+    qtbot.addWidget(window := QWidget())
+    window.setGeometry(20, 20, 760, 400)
+    QWidget(window, objectName=GUIDE_DOCK).setGeometry(500, 0, 260, 400)
+    window.show()
+    dialog = FormDialog(window, "Settings", width=width)
+    dialog.open()
+    assert window.x() <= dialog.x() <= window.geometry().left() + left

@@ -23,7 +23,8 @@ from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import DOCK_PADDING, ElidedLabel, EmptyState, label, set_role
 from kafkalab.ui.widgets.boxes import hbox, scroll_area, vbox
 
-WIDTHS: Final = (130, 104, 220, 84, 62, 62, 72, 120)
+WIDTHS: Final = (110, 96, 190, 76, 58, 54, 64, 128)
+"""Together they fit beside a lesson's panel on a screen of 1366 pixels."""
 
 
 def _activity(program: ProgramStatus) -> str:

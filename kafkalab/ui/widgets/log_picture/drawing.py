@@ -151,14 +151,15 @@ class Drawing:
             lines = [] if self._scene.is_one_partition else [_last_digits(offset, box.width() - 4)]
             if cell is not None and kind is not RecordKind.HOLE and box.width() > CELL_HEIGHT:
                 lines.append(cell_words(cell))
-            self._write_in_cell(box, lines, look)
+            self._write_in_cell(box, lines, look, is_value=cell is not None and cell.key is None)
 
-    def _write_in_cell(self, box: QRectF, lines: Sequence[str], look: Look) -> None:
+    def _write_in_cell(self, box: QRectF, lines: Sequence[str], look: Look, *, is_value: bool = False) -> None:
+        """A key is shortened in its middle. A value is shortened at its end, since the cell has only its beginning."""
         painter, font, height = self._painter, mono_font(10), 12
         top = box.center().y() - len(lines) * height / 2 + (2 if look.sign and len(lines) == 1 else 0)
         for number, words in enumerate(lines):
             line = QRectF(box.left() + 2, top + number * height, box.width() - 4, height)
-            draw_name(painter, line, words, font, look.ink, CENTRE)
+            (draw_text if is_value else draw_name)(painter, line, words, font, look.ink, CENTRE)
             if look.is_struck and number == len(lines) - 1:
                 half, middle = min(text_width(words, font), line.width()) / 2, line.center()
                 painter.drawLine(QLineF(middle.x() - half, middle.y(), middle.x() + half, middle.y()))
