@@ -210,7 +210,7 @@ def test_the_lanes_of_a_group_add_up_to_its_lag() -> None:
     lanes = [make() for make in group_scene(model, model.groups["billing"]).lanes]
     assert sum(lane.log.stop - lane.marks[0].offset for lane in lanes) == model.groups["billing"].lag > 0
     read = lanes[0].marks[0].offset
-    assert kinds(lanes[0], read - 1, read) == [RecordKind.READ, RecordKind.COMMITTED]
+    assert kinds(lanes[0], read - 1, read) == [RecordKind.READ, RecordKind.UNREAD]
 
 
 def test_the_lanes_name_replicas_that_are_offline_or_eligible() -> None:

@@ -23,6 +23,7 @@ class RecordKind(StrEnum):
     """What records are. Where two kinds overlap, the later one shows."""
 
     COMMITTED = "committed"
+    UNREAD = "unread"  # takes the place of COMMITTED in a group's lanes, where "committed" would mean the group's offset
     READ = "read"
     UNREPLICATED = "unreplicated"
     OFFLINE = "offline"
@@ -39,6 +40,7 @@ class RecordKind(StrEnum):
 KIND_WORDS: Final[Mapping[RecordKind, str]] = MappingProxyType(
     {
         RecordKind.COMMITTED: translatable("committed"),
+        RecordKind.UNREAD: translatable("still to be read"),
         RecordKind.READ: translatable("already read"),
         RecordKind.UNREPLICATED: translatable("not replicated yet"),
         RecordKind.OFFLINE: translatable("as last reported"),

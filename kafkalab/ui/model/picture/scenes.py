@@ -126,6 +126,7 @@ def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, p
     log, committed = _readable(place, partition), sampled_position(place, partition)[0]
     lane = _lane(cluster, partition, main_replica(partition), log)
     lane.detail = next((one.instance_id or one.client_id for one in group.members if one.member_id == place.member_id), "")
+    lane.spans = [one._replace(kind=RecordKind.UNREAD) if one.kind is RecordKind.COMMITTED else one for one in lane.spans]
     if committed >= 0:
         lane.marks.append(_flag(group, committed))
         if log.start < (read := min(committed, log.stop)):

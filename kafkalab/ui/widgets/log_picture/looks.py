@@ -46,6 +46,7 @@ def looks_of(theme: Theme, topic: int) -> dict[RecordKind, Look]:
 
     return {
         RecordKind.COMMITTED: Look(base, ink_on(base)),
+        RecordKind.UNREAD: Look(base, ink_on(base)),
         RecordKind.READ: Look(pale, theme.text),
         RecordKind.UNREPLICATED: Look(theme.panel, theme.text, pen(base, 1.5)),
         RecordKind.OFFLINE: Look(theme.raised, theme.muted, pen(theme.off, 1.5, (3, 3))),
