@@ -54,7 +54,8 @@ def gauges_of(program: ProgramStatus) -> list[Gauge]:
         sizes = [one.batched_records / one.batches if one.batches else 0 for one in history]
         middle = Gauge(tr("Records per batch"), batch_words(history) or UNKNOWN, limits, sizes)
     else:
-        behind = tr("{count} more are not read yet").format(count=format_count(report.lag))
+        # A consumer knows the lag only of the partitions that it has.
+        behind = tr("{count} more are not read yet").format(count=format_count(report.lag)) if report.partitions else ""
         middle = Gauge(tr("Read, not committed"), format_count(report.uncommitted), behind, [one.uncommitted for one in history])
     if throttle_ms := max((one.throttle_ms for one in history), default=0):
         timing = tr("throttled by up to {time}").format(time=format_ms(throttle_ms))
