@@ -77,6 +77,10 @@
       <translation>레슨에는 # 제목이 하나 있고, 그 뒤에 단계마다 ## 제목이 옵니다.</translation>
     </message>
     <message>
+      <source>A block begins with ```lesson, ```sh or ```python. This line closes none.</source>
+      <translation>블록은 ```lesson, ```sh 또는 ```python으로 시작합니다. 이 줄이 닫을 블록은 없습니다.</translation>
+    </message>
+    <message>
       <source>This block is not closed by a line with ```.</source>
       <translation>이 블록을 닫는 ``` 줄이 없습니다.</translation>
     </message>
@@ -144,6 +148,10 @@
     <message>
       <source>The lesson marks another choice as the right one.</source>
       <translation>레슨에는 다른 보기가 정답으로 표시되어 있습니다.</translation>
+    </message>
+    <message>
+      <source>'{key}:' belongs between a line with ```lesson and a line with ```.</source>
+      <translation>'{key}:'은(는) ```lesson 줄과 ``` 줄 사이에 써야 합니다.</translation>
     </message>
     <message>
       <source>Enter a whole number from {low} to {high}.</source>
@@ -239,6 +247,13 @@
     <message>
       <source>A lesson shows no images.</source>
       <translation>레슨에는 이미지를 넣을 수 없습니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/typography.py</name>
+    <message>
+      <source>Write {typed} in the place of {character}, which is a word processor's character.</source>
+      <translation>{character}은(는) 워드 프로세서의 문자입니다. 대신 {typed}을(를) 쓰세요.</translation>
     </message>
   </context>
 </TS>

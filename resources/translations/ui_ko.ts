@@ -2893,6 +2893,10 @@
       <translation>커밋됨</translation>
     </message>
     <message>
+      <source>still to be read</source>
+      <translation>아직 읽지 않음</translation>
+    </message>
+    <message>
       <source>already read</source>
       <translation>이미 읽음</translation>
     </message>
