@@ -262,7 +262,7 @@ def _stale_words(stale: Sequence[Node], health: Health) -> str:
 def _without_quorum(nodes: Sequence[Node], health: Health, costs: Costs) -> str:
     """What still works while no controller leads."""
     lost = tr("No controller leads the quorum.")
-    if not any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED for node in nodes):
+    if not any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED and not _is_starting(node) for node in nodes):
         return tr("No controller leads the quorum and no broker is up: nothing can be read or written.")
     if health.leaderless:
         others = tr("acks=all writes to the others wait") if health.waiting else tr("the others are not affected")

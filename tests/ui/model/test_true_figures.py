@@ -80,6 +80,16 @@ def test_the_first_write_to_a_new_topic_follows_no_election(model: ClusterModel,
     assert model.timeline[-1].detail.endswith("after the election")
 
 
+def test_a_broker_that_waits_for_a_quorum_does_not_count_as_serving(model: ClusterModel, cluster: SampleCluster) -> None:
+    cluster.kill_controller(102)
+    cluster.kill_controller(103)
+    for broker_id in (1, 2, 3):
+        cluster.kill(broker_id)
+    cluster.run(model, 500)
+    model.apply([ev.NodeStarted(at_ms=model.now_ms, node_id=3, role="broker", address=cluster.address(3), pid=77)], {}, 0, model.now_ms)
+    assert model.notice is not None and "nothing can be read or written" in model.notice.text
+
+
 def test_a_broker_that_starts_without_a_quorum_says_what_it_waits_for(model: ClusterModel, cluster: SampleCluster) -> None:
     cluster.kill_controller(102)
     cluster.kill_controller(103)
