@@ -30,6 +30,8 @@ LOOK_INTERVAL_S: Final = 0.15
 WAIT_TIMEOUT_S: Final = 60.0
 EXPECT_TIMEOUT_S: Final = 8.0
 """What an explanation claims may be reported a little later than what ends its step."""
+OWN_DEED_S: Final = 4.0
+"""How long before the end of a step, beyond its countdown, the replay of the learner's own deed begins."""
 _OPEN: Final = (Phase.ASKING, Phase.WORKING)
 
 
@@ -67,6 +69,8 @@ class LessonPlay:
         self._countdown: Countdown | None = None
         """The countdown that may still begin."""
         self._deed_at_ms = 0.0
+        self._is_own_deed = False
+        """Whether the learner does the deed, at a time that the lesson does not know."""
 
     @property
     def step(self) -> LessonStep:
@@ -199,6 +203,7 @@ class LessonPlay:
         self._steady.clear()
         self._countdown = None
         self._look(is_exact=True)
+        self._is_own_deed = bool(step.do)
         if step.has_deeds:
             self._since, self._deed_at_ms = self._now, time.time() * 1000
         # A button starts the countdown, unless that waits for a condition which the learner's own deed can meet.
@@ -231,6 +236,10 @@ class LessonPlay:
     def _finish(self) -> None:
         step = self.step
         self._countdown = None
+        if self._is_own_deed:
+            # Nothing happens while the learner reads and types, so the replay leaves that time out.
+            lead_s = OWN_DEED_S + step.steady_s + (step.countdown.seconds if step.countdown else 0)
+            self._deed_at_ms = max(self._deed_at_ms, (time.time() - lead_s) * 1000)
         self._look(is_exact=True)
         is_as_expected = self._wait(step.expect, EXPECT_TIMEOUT_S)
         self._show_step(
@@ -250,7 +259,7 @@ class LessonPlay:
     # --- orders --------------------------------------------------------------------------------------------
 
     def _start_deed(self) -> None:
-        self._deed_at_ms = time.time() * 1000
+        self._deed_at_ms, self._is_own_deed = time.time() * 1000, False
         if self.step.button:
             self._countdown = self.step.countdown
             self._show_step(wait="", wait_ends_ms=None)

@@ -140,6 +140,15 @@ def test_a_prediction_is_explained_with_the_numbers_of_its_end(begin, cluster, c
     assert (plain(step.question), plain(step.explanation)) == ("How many of 3 are left?", "2 are left.")
 
 
+@pytest.mark.parametrize(("reading_s", "from_ms"), [(2, 0), (60, 53_000)])
+def test_the_replay_of_an_own_deed_leaves_out_the_time_of_reading(begin, cluster, clock, reading_s, from_ms):
+    play = begin(PREDICTION)
+    clock.wait(reading_s)
+    cluster.kill(1)
+    play.poll()
+    assert play.view.step.replay == (from_ms, reading_s * 1000)
+
+
 def test_no_answer_is_right_in_a_run_that_went_otherwise(begin, cluster):
     play = begin(PREDICTION)
     cluster.kill(2)
