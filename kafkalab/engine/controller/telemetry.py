@@ -171,6 +171,9 @@ class ControllerTelemetry:
                 if topic_id not in delta.created_topics:
                     added[topic_id] = added.get(topic_id, 0) + 1
             else:
+                if partition_id == 0 and (old.replicas, old.adding_replicas) != (new.replicas, new.adding_replicas):
+                    # The topic's level has the replication factor of this partition.
+                    touched[topic_id] = None
                 self._tell_change(topic.name, partition_id, old, new, plan.causes.get((topic_id, partition_id), plan.cause), at_ms)
         for topic_id, count in added.items():
             topic = image.topics_by_id[topic_id]
@@ -273,4 +276,4 @@ def _reassignment_state(old: PartitionRegistration, new: PartitionRegistration) 
 
 def _replication_factor(topic: TopicImage) -> int:
     first = topic.partitions.get(0)
-    return 0 if first is None else len(first.replicas)
+    return 0 if first is None else len(first.replicas) - len(first.adding_replicas)

@@ -9,7 +9,7 @@ import pytest
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import PartitionChanged, ReassignmentChanged
-from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel
+from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, TopicKey, TopicLevel
 from tests.unit.engine.controller.harness import ControllerHarness
 
 
@@ -62,6 +62,20 @@ def test_replicas_move_when_the_new_ones_are_in_sync(lab: ControllerHarness) -> 
     assert [event.state for event in lab.sink.of(ReassignmentChanged)] == ["started", "done"]
     cause = lab.sink.of(PartitionChanged)[-1].cause
     assert cause == "replica 5 caught up, the reassignment is complete"
+
+
+def test_the_reported_replication_factor_follows_a_reassignment(lab: ControllerHarness) -> None:
+    def reported() -> int:
+        level = lab.sink.levels[TopicKey("orders")]
+        assert isinstance(level, TopicLevel)
+        return level.replication_factor
+
+    reassign(lab, [1, 2, 3, 4])
+    assert reported() == 3, "the new replica is still copying"
+    lab.alter_isr("orders", (1, 2, 3, 4))
+    assert reported() == 4
+    reassign(lab, [1, 2])
+    assert reported() == 2
 
 
 def test_a_timeout_of_zero_is_handled_as_in_kafka(lab: ControllerHarness) -> None:
