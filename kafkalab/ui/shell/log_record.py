@@ -16,8 +16,8 @@ from kafkalab.ui.shell.records_focus import show_records
 from kafkalab.ui.theme.eliding import fit_name
 from kafkalab.ui.theme.formats import format_offset
 from kafkalab.ui.theme.tokens import DOCK_PADDING
-from kafkalab.ui.widgets.basic import ElidedLabel, label
-from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
+from kafkalab.ui.widgets.basic import ElidedLabel, FlowLayout, label
+from kafkalab.ui.widgets.boxes import STRETCH, scroll_area, set_background, vbox
 from kafkalab.ui.widgets.log_picture.view import LogPicture
 
 
@@ -36,7 +36,9 @@ class RecordPane(QWidget):
         body = QWidget()
         body.setMinimumWidth(1)
         set_background(body, "panel")
-        buttons = hbox(self.bytes_button, self.records_button, STRETCH, spacing=6)
+        buttons = FlowLayout(spacing=6)
+        buttons.addWidget(self.bytes_button)
+        buttons.addWidget(self.records_button)
         margins = (DOCK_PADDING, 2, DOCK_PADDING, DOCK_PADDING)
         vbox(self.title, self._partition, self.facts, self.problem, buttons, STRETCH, on=body, margins=margins, spacing=8)
         scroll = scroll_area(body, tr("Facts"))

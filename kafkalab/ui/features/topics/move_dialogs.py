@@ -71,7 +71,8 @@ class MoveDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, plan: Plan) -> None:
         note = tr(
-            "New replicas copy the log, then the old ones are removed. The throttle applies to each broker, and is removed at the end."
+            "New replicas copy the log, then any that they replace are removed. "
+            "The throttle applies to each broker, and is removed at the end."
         )
         super().__init__(context, tr("Move replicas"), tr("Move"), note)
         self._failure = ""

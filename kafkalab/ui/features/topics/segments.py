@@ -24,7 +24,7 @@ from kafkalab.ui.widgets.basic import ElidedLabel, label, segment_button
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, vbox
 from kafkalab.ui.widgets.row_table import RowTable
 
-WIDTHS: Final = (112, 76, 112, 130, 200, 76, 206)
+WIDTHS: Final = (112, 76, 136, 130, 200, 76, 206)
 TABLE_HEIGHT_MIN: Final = 150
 
 
