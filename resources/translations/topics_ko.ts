@@ -357,8 +357,8 @@
       <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
     </message>
     <message>
-      <source>New replicas copy the log, then the old ones are removed. The throttle applies to each broker, and is removed at the end.</source>
-      <translation>새 복제본이 로그를 복사한 뒤 이전 복제본이 제거됩니다. 속도 제한은 브로커별로 적용되며 끝나면 해제됩니다.</translation>
+      <source>New replicas copy the log, then any that they replace are removed. The throttle applies to each broker, and is removed at the end.</source>
+      <translation>새 복제본이 로그를 복사한 뒤, 대체되는 복제본이 있으면 제거됩니다. 속도 제한은 브로커별로 적용되며 끝나면 해제됩니다.</translation>
     </message>
     <message>
       <source>Move replicas</source>
