@@ -310,7 +310,7 @@
       <translation>정답입니다.</translation>
     </message>
     <message>
-      <source>The right answer is another one.</source>
+      <source>That is not the right answer.</source>
       <translation>정답은 다른 것입니다.</translation>
     </message>
   </context>

@@ -7,6 +7,7 @@ from fractions import Fraction
 import pytest
 
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel
 from kafkalab.engine.telemetry.levels import SegmentFacts
 from kafkalab.engine.telemetry.outlines import EpochStart, TransactionRange, Truncation
 from kafkalab.ui.model.cluster import ClusterModel
@@ -168,6 +169,15 @@ def test_a_doomed_tail_is_lost_as_far_as_it_was_acknowledged(model: ClusterModel
     ]
     assert kinds(lane_of(model, 2), 8, 10) == [RecordKind.COMMITTED, RecordKind.UNREPLICATED], "other records at the same offsets"
     assert scene_of(model).epochs == [Epoch(0, 8, 0), Epoch(8, 11, 1)]
+
+
+def test_losses_side_by_side_have_one_note(model: ClusterModel) -> None:
+    diverge(model)
+    tell_entry(model, "lost", 8, 11)
+    (entry,) = model.ledger.lost(*ORDERS)
+    entries = (entry._replace(start_offset=11, end_offset=13, records=2), entry)
+    model.apply([], {LedgerEntriesKey(*ORDERS): LedgerEntriesLevel(entries=entries)}, 0, model.now_ms)
+    assert "5 acknowledged records that the leader lacks: 8 to 12" in lane_of(model, 1).facts()
 
 
 def test_after_the_truncation_the_tail_is_shown_as_gone(model: ClusterModel) -> None:

@@ -121,7 +121,7 @@ class StepCard(QFrame):
         elif step.question and step.chosen is not None:
             is_right = step.chosen == step.right
             self.column.addWidget(
-                words(tr("You were right.") if is_right else tr("The right answer is another one."), "ok" if is_right else "warn")
+                words(tr("You were right.") if is_right else tr("That is not the right answer."), "ok" if is_right else "warn")
             )
         if step.explanation:
             self.column.addWidget(prose(step.explanation))

@@ -113,15 +113,20 @@ def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_a
     """Offsets are used again after a truncation, so only the leader epoch tells whether a replica still has lost records."""
     entries = cluster.ledger.lost(*partition.topic_partition)
     epochs = {epoch.number: epoch for epoch in epochs_of(replica)} if entries else {}
-    for entry in entries:
+    held: list[tuple[int, int, int]] = []  # first offset, end offset, records
+    for entry in sorted(entries, key=lambda one: one.start_offset):
         first, end, epoch = entry.start_offset, entry.end_offset, epochs.get(entry.step.leader_epoch)
         keeper = partition.replicas.get(entry.step.node_id) or main_replica(partition)
         if epoch is not None and epoch.first < end and first < epoch.end:
-            count = min(entry.records, min(end, epoch.end) - first)
-            note = trn("{n} acknowledged record that the leader lacks", "{n} acknowledged records that the leader lacks", count)
-            yield RecordSpan(first, min(end, epoch.end), RecordKind.LOST, note)
+            end = min(end, epoch.end)
+            # Neighbours share a note: there may be room for only one.
+            start, _, before = held.pop() if held and held[-1][1] == first else (first, first, 0)
+            held.append((start, end, before + min(entry.records, end - first)))
         elif is_alone or replica is keeper:
             note = trn("{n} acknowledged record was lost", "{n} acknowledged records were lost", entry.records)
             if (cut := replica.outline.truncation) is not None and cut.first_offset <= first < cut.end_offset:
                 note += " · " + tr("truncated at {time}").format(time=format_clock_second(cut.at_ms))
             yield RecordSpan(first, end, RecordKind.LOST, note, is_gone=True)
+    for first, end, count in held:
+        note = trn("{n} acknowledged record that the leader lacks", "{n} acknowledged records that the leader lacks", count)
+        yield RecordSpan(first, end, RecordKind.LOST, note)
