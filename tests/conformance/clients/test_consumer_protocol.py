@@ -182,6 +182,9 @@ def test_a_group_moves_to_the_consumer_protocol_and_back_while_it_reads(lab: Lab
                 # has read is read again.
                 readers.read_new(60, is_once=False)
                 readers.consumers.pop(0).close()
+                # librdkafka 2.16 ignores a return to its previous assignment in the response to its acknowledgement of a new one.
+                readers.poll_until(lambda: readers.sizes() == [3, 3], "three partitions each")
+                readers.read_new(60, is_once=False)
                 readers.add(**more)
             readers.poll_until(lambda: readers.sizes() == [2, 2, 2], "two partitions each")
             readers.read_new(60, is_once=False)
