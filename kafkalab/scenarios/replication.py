@@ -253,7 +253,8 @@ def shrink_commits(stage: ScenarioStage) -> None:
         written is not None and written.error is Errors.NONE,
         f"the record is acknowledged when broker 2 has left the ISR; the response was {written}",
     )
-    stage.check(partition.isr == {1}, f"only broker 1 is in sync; the ISR is {sorted(partition.isr)}")
+    # A live controller may report the change after the leader has acted on it.
+    partition.wait_isr(1, within_s=1.0)
     stage.wait(lambda: partition.high_watermark(1) == 2, "the high watermark has moved", 1.0)
     stage.tell(
         translatable("broker 2 has left the ISR, which alone committed the record, {seconds:.2f} s after it was sent").format(
