@@ -15,7 +15,7 @@ from kafkalab.ui.language import current_language
 _FOLDER_KEY: Final = "learn/folder"
 
 
-class Course(QObject):
+class LessonCourse(QObject):
     """Lists lessons. The program starts them, because each needs a cluster and a window of its own."""
 
     changed = Signal()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.ui.bridge.course import Course
+from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.shell.context import WindowContext
 
 LEARN: Final = "Learn"
@@ -15,6 +15,6 @@ FOLDER: Final = "folder"
 """These three are the keys of its tabs."""
 
 
-def lessons_of(context: WindowContext) -> Course:
+def lessons_of(context: WindowContext) -> LessonCourse:
     """The lessons that a window offers. That of a recording offers none."""
-    return context.findChild(Course) or Course(context.settings, context, is_offered=context.has_cluster)
+    return context.findChild(LessonCourse) or LessonCourse(context.settings, context, is_offered=context.has_cluster)

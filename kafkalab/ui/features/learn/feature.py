@@ -10,7 +10,7 @@ from typing import Final
 from PySide6.QtWidgets import QFileDialog, QWidget
 
 from kafkalab.lessons.catalogue import LessonEntry
-from kafkalab.ui.bridge.course import Course
+from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.itemmodels.sidebar import Place
 from kafkalab.ui.language import tr
@@ -73,16 +73,16 @@ def install(context: WindowContext) -> None:
     context.link_shown.connect(partial(_show_card, context))
 
 
-def _progress(course: Course, *, of_mysteries: bool) -> str:
+def _progress(course: LessonCourse, *, of_mysteries: bool) -> str:
     entries = [one for one in course.own if one.is_mystery == of_mysteries]
     return tr("{done} of {total}").format(done=sum(map(course.is_done, entries)), total=len(entries))
 
 
-def _row_link(course: Course, entry: LessonEntry) -> Link:
+def _row_link(course: LessonCourse, entry: LessonEntry) -> Link:
     return Link(LinkKind.PLACE, LEARN, other_id=course.own.index(entry))
 
 
-def _rows(course: Course) -> list[Place]:
+def _rows(course: LessonCourse) -> list[Place]:
     """The part of the course that the window's lesson belongs to."""
     current = course.current
     return [
@@ -103,7 +103,7 @@ def _show_card(context: WindowContext, link: Link) -> None:
             shelf.show_card(entry)
 
 
-def _palette_entries(course: Course) -> Iterator[PaletteEntry]:
+def _palette_entries(course: LessonCourse) -> Iterator[PaletteEntry]:
     for entry in (*course.own, *course.of_folder):
         text, kind = (tr("Mystery: {title}"), tr("mystery")) if entry.is_mystery else (tr("Lesson: {title}"), tr("lesson"))
         yield PaletteEntry(text.format(title=entry.title), kind, partial(course.start_asked.emit, entry))

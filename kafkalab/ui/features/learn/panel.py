@@ -13,7 +13,7 @@ from kafkalab.lessons.text import Text
 from kafkalab.lessons.view import LessonView, Phase, StepView
 from kafkalab.ui.features.learn.equivalents import Equivalents
 from kafkalab.ui.features.learn.prose import Prose
-from kafkalab.ui.features.learn.step_card import Countdown, StepCard, marked, words
+from kafkalab.ui.features.learn.step_card import CountdownLine, StepCard, marked, words
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.lessons_focus import lessons_of
@@ -117,7 +117,7 @@ class LessonPanel(QWidget):
         if view.phase is Phase.PREPARING:
             step, text = view.step, tr("Setting this step up…") if view.index else tr("Setting up the lesson's cluster…")
             parts.append(marked("●", "accent", words(step.title, "strong")))
-            parts.append(marked("", "", Countdown(step.wait, step.wait_ends_ms) if step.wait else words(text, "muted")))
+            parts.append(marked("", "", CountdownLine(step.wait, step.wait_ends_ms) if step.wait else words(text, "muted")))
         elif view.phase is not Phase.BROKEN:
             parts.append(self._card(view))
         if view.problem:

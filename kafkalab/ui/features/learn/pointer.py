@@ -66,7 +66,7 @@ class _ChoosesSetting(Protocol):
     def choose_setting(self, name: str) -> None: ...
 
 
-class Target(NamedTuple):
+class PointedControl(NamedTuple):
     """What to click next."""
 
     widget: QWidget
@@ -112,7 +112,7 @@ class Pointer(QObject):
         self._context = context
         self._words: Sequence[str] = ()
         self._home: Link | None = None
-        self.target: Target | None = None
+        self.target: PointedControl | None = None
         self.ring = Ring(context.window)
         self._timer = QTimer(self, interval=FOLLOW_MS)
         self._timer.timeout.connect(self.follow)
@@ -184,7 +184,7 @@ class Pointer(QObject):
 
     # --- finding the next click ---------------------------------------------------------------------
 
-    def _find(self, word: str, name: str = "") -> Target | None:
+    def _find(self, word: str, name: str = "") -> PointedControl | None:
         context, stage = self._context, self._context.stage
         if word in _OF_NODE and name:
             node, wanted = context.node, node_named(name)
@@ -197,16 +197,16 @@ class Pointer(QObject):
             return self._action(_OTHERS[word]) or self._row(self._home or self._thing_of(GROUP))
         return self._tab(*TABS[name]) if word == "tab" else self._widget(word, name)
 
-    def _widget(self, word: str, name: str) -> Target | None:
+    def _widget(self, word: str, name: str) -> PointedControl | None:
         context, stage = self._context, self._context.stage
         if word == "address":
-            return Target(context.top_bar.bootstrap, [])
+            return PointedControl(context.top_bar.bootstrap, [])
         if word in ("field", "setting"):
             field = stage.tab.built and (stage.tab.built.focusProxy() or _visible(stage.tab.findChildren(QLineEdit)))
-            return None if field is None else Target(field, [name or field.accessibleName()])
+            return None if field is None else PointedControl(field, [name or field.accessibleName()])
         return self._button(stage.findChildren(QAbstractButton, word))
 
-    def _action(self, name: str) -> Target | None:
+    def _action(self, name: str) -> PointedControl | None:
         """Its button, or else the menu that has it."""
         context, stage = self._context, self._context.stage
         if (button := self._button(context.window.findChildren(QAbstractButton, name))) is not None:
@@ -214,38 +214,38 @@ class Pointer(QObject):
         action, entry = next(one for one in context.registry if one.id == name), context.registry[name]
         text, bar = without_mnemonic(entry.text()), cast("MenuBar", context.window.findChild(MenuBar))
         if (menu := bar.by_title.get(action.bar or action.menu)) is not None:
-            return Target(bar, [menu.title(), text], bar.actionGeometry(menu.menuAction()), entry)
+            return PointedControl(bar, [menu.title(), text], bar.actionGeometry(menu.menuAction()), entry)
         if (stage.current if stage.page.kind is LinkKind.PLACE else stage.page.kind) in action.on:
-            return Target(stage.head.more, [stage.head.more.text(), text], entry=entry)
+            return PointedControl(stage.head.more, [stage.head.more.text(), text], entry=entry)
         return None
 
-    def _button(self, buttons: Iterable[QAbstractButton]) -> Target | None:
+    def _button(self, buttons: Iterable[QAbstractButton]) -> PointedControl | None:
         button = _visible(buttons)
-        return None if button is None else Target(button, [without_mnemonic(button.text())])
+        return None if button is None else PointedControl(button, [without_mnemonic(button.text())])
 
-    def _program(self, name: str) -> Target | None:
+    def _program(self, name: str) -> PointedControl | None:
         selected = cast("Programs", self._context.services["programs"]).selected
         is_selected = selected is not None and selected.spec.name == name
-        return None if is_selected else Target(self._context.stage.tab, [tr("Select {name} in the table").format(name=name)])
+        return None if is_selected else PointedControl(self._context.stage.tab, [tr("Select {name} in the table").format(name=name)])
 
-    def _tab(self, page: str, key: str) -> Target | None:
+    def _tab(self, page: str, key: str) -> PointedControl | None:
         """None if the tab is on show."""
         stage = self._context.stage
         title = stage.tabs[page][key].title
         if stage.current != page:
             return self._row(self._thing_of(page), title)
-        return None if stage.tab.key == key else Target(stage.bar, [title], stage.bar.tabRect(list(stage.tabs[page]).index(key)))
+        return None if stage.tab.key == key else PointedControl(stage.bar, [title], stage.bar.tabRect(list(stage.tabs[page]).index(key)))
 
     def _thing_of(self, page: str) -> Link | None:
         is_home = self._home is not None and self._context.home_of(self._home)[0] == page
         return self._home if is_home else self._context.stage.pages[page].subject or Link.place(CLIENTS)
 
-    def _row(self, link: Link | None, *further: str) -> Target | None:
+    def _row(self, link: Link | None, *further: str) -> PointedControl | None:
         sidebar = cast("Sidebar", self._context.window.findChild(Sidebar))
         if not (index := sidebar.model.index_of(link)).isValid():
             return None
         area = sidebar.tree.visualRect(index).adjusted(0, 2, -HALO - 2, -2)
-        return Target(sidebar.tree.viewport(), [tr("Sidebar"), index.data(), *further], area)
+        return PointedControl(sidebar.tree.viewport(), [tr("Sidebar"), index.data(), *further], area)
 
 
 def _visible(widgets: Iterable[Widget]) -> Widget | None:

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from kafkalab.lessons.catalogue import PARTS, LessonEntry
 from kafkalab.lessons.errors import LessonError
-from kafkalab.ui.bridge.course import Course
+from kafkalab.ui.bridge.course import LessonCourse
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.lessons_focus import FOLDER, LESSONS, MYSTERIES, lessons_of
@@ -26,7 +26,7 @@ from kafkalab.ui.widgets.tiles import Tile, TileSections
 TOUR: Final = "help.tour"
 
 
-def facts_of(course: Course, entry: LessonEntry) -> str:
+def facts_of(course: LessonCourse, entry: LessonEntry) -> str:
     """``Lesson 10 · 4 minutes``."""
     name = (tr("Mystery {number}") if entry.is_mystery else tr("Lesson {number}")).format(number=course.number_of(entry))
     return f"{name} · {trn('{n} minute', '{n} minutes', entry.minutes)}"

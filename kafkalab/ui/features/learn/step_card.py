@@ -43,7 +43,7 @@ def words(text: str, role: str) -> QWidget:
     return made
 
 
-class Countdown(QWidget):
+class CountdownLine(QWidget):
     """Says what the lesson waits for, and how long that may still take."""
 
     def __init__(self, what: str, ends_ms: float | None) -> None:
@@ -98,7 +98,7 @@ class StepCard(QFrame):
         if step.failure:
             add(marked("✕", "error", prose(step.failure)))
         if step.wait:
-            add(Countdown(step.wait, step.wait_ends_ms))
+            add(CountdownLine(step.wait, step.wait_ends_ms))
 
     def _add_choice(self, step: StepView, number: int, choice: Text, *, is_open: bool, is_picked: bool) -> None:
         text = words(plain(choice), "")
