@@ -11,6 +11,10 @@ Address = tuple[str, int]
 BROKER_LISTENER: Final = "PLAINTEXT"
 """The name of the listener for clients and other brokers, unless a setting names it."""
 CONTROLLER_LISTENER: Final = "CONTROLLER"
+ZOOKEEPER_LISTENER: Final = "ZOOKEEPER"
+"""The client port of a ZooKeeper server."""
+ZOOKEEPER_PEER_LISTENER: Final = "ZOOKEEPER_PEER"
+"""The port on which the servers of an ensemble elect their leader and replicate."""
 
 ALL_IPV4: Final = "0.0.0.0"
 ALL_IPV6: Final = "::"

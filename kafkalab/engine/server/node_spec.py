@@ -6,7 +6,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, Address, Endpoint
+from kafkalab.engine.common.endpoints import (
+    BROKER_LISTENER,
+    CONTROLLER_LISTENER,
+    ZOOKEEPER_LISTENER,
+    ZOOKEEPER_PEER_LISTENER,
+    Address,
+    Endpoint,
+)
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.files.meta_properties import log_directories
@@ -24,9 +32,10 @@ class NodeSpec:
 
     node_id: int
     roles: frozenset[str]
-    """``broker``, ``controller`` or both."""
+    """``broker``, ``controller`` or both; or ``zookeeper`` alone."""
     data_dir: Path
     cluster_id: str
+    """A ZooKeeper broker may have an empty one: it then takes the id from ``/cluster/id``, or makes one if it is the first."""
     host: str
     broker_port: int | None
     controller_port: int | None
@@ -60,6 +69,17 @@ class NodeSpec:
     """Where the other nodes reach this controller; None if they are all on this machine."""
     capture: CaptureSettings = field(default_factory=CaptureSettings)
     """Which requests it captures."""
+    mode: MetadataMode = MetadataMode.KRAFT
+    """How a broker or controller runs. This decides, and not a ``zookeeper.connect`` in ``config``."""
+    zookeeper_connect: str = ""
+    """``host:port,host:port/chroot`` of the ensemble; empty in KRaft mode and on the ensemble's own servers."""
+    ensemble: Mapping[int, Address] = field(default_factory=dict)
+    """On a ZooKeeper server, the peer addresses of all servers by their ids, its own too. Empty for a standalone server."""
+
+    @property
+    def is_zookeeper(self) -> bool:
+        """Whether it is a server of the ensemble."""
+        return ZOOKEEPER in self.roles
 
     @property
     def endpoints(self) -> tuple[Endpoint, ...]:
@@ -72,13 +92,26 @@ class NodeSpec:
 
     @property
     def broker_endpoints(self) -> tuple[Endpoint, ...]:
-        """The listeners for clients and other brokers; a controller has none."""
-        return tuple(endpoint for endpoint in self.endpoints if endpoint.name != CONTROLLER_LISTENER)
+        """The listeners for clients and other brokers; a controller and a ZooKeeper server have none."""
+        return () if self.is_zookeeper else tuple(endpoint for endpoint in self.endpoints if endpoint.name != CONTROLLER_LISTENER)
 
     @property
     def controller_endpoint(self) -> Endpoint | None:
         """The listener for other controllers and for brokers; a broker has none."""
-        return next((endpoint for endpoint in self.endpoints if endpoint.name == CONTROLLER_LISTENER), None)
+        return self._endpoint(CONTROLLER_LISTENER)
+
+    @property
+    def zookeeper_endpoint(self) -> Endpoint | None:
+        """The client port of a ZooKeeper server, which is the first of its ``listeners``."""
+        return self._endpoint(ZOOKEEPER_LISTENER) if self.is_zookeeper else None
+
+    @property
+    def peer_endpoint(self) -> Endpoint | None:
+        """The listener of a ZooKeeper server for the other servers; a standalone server has none."""
+        return self._endpoint(ZOOKEEPER_PEER_LISTENER) if self.is_zookeeper else None
+
+    def _endpoint(self, name: str) -> Endpoint | None:
+        return next((endpoint for endpoint in self.endpoints if endpoint.name == name), None)
 
     @property
     def directories(self) -> tuple[Path, ...]:
