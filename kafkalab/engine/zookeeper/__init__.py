@@ -1,0 +1,1 @@
+"""ZooKeeper: its client protocol, a server, the replication between servers, and a client."""
