@@ -20,7 +20,7 @@ from kafkalab.engine.telemetry.ring import CapturedBatch, RequestRing
 EVENTS_KEPT_MAX: Final = 65_536
 _OF_COORDINATORS: Final = frozenset({"group", "groupoffset", "transaction"})
 """Kinds of levels that two nodes may report at once, if a former coordinator does not know that it was replaced."""
-_COUNTERS: Final = frozenset({"node", "connection", "quorum"})
+_COUNTERS: Final = frozenset({"node", "connection", "quorum", "zk sessions"})
 """Kinds of levels that every heartbeat changes. A change of the quorum's roles comes with an event."""
 
 

@@ -11,6 +11,7 @@ from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
+from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
@@ -183,6 +184,11 @@ LevelKey = (
     | RefusalsKey
     | LedgerKey
     | LedgerEntriesKey
+    | zk.EnsembleKey
+    | zk.ZkClientsKey
+    | zk.ZkSessionsKey
+    | zk.ZnodeKey
+    | zk.ZkBrokerKey
 )
 
 
@@ -525,4 +531,9 @@ Level = (
     | RefusalsLevel
     | LedgerLevel
     | LedgerEntriesLevel
+    | zk.EnsembleLevel
+    | zk.ZkClientsLevel
+    | zk.ZkSessionsLevel
+    | zk.ZnodeLevel
+    | zk.ZkBrokerLevel
 )

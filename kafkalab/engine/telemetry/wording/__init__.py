@@ -9,7 +9,20 @@ from __future__ import annotations
 from typing import Final
 
 from kafkalab.engine.telemetry.events import Event
-from kafkalab.engine.telemetry.wording import clients, contact, faults, groups, ledger, logs, nodes, partitions, recorded, rules, settings
+from kafkalab.engine.telemetry.wording import (
+    clients,
+    contact,
+    faults,
+    groups,
+    ledger,
+    logs,
+    nodes,
+    partitions,
+    recorded,
+    rules,
+    settings,
+    zookeeper,
+)
 from kafkalab.engine.telemetry.wording.voice import Voice, Wordings, Words
 
 WORDINGS: Final[Wordings] = {
@@ -24,6 +37,7 @@ WORDINGS: Final[Wordings] = {
     **recorded.WORDINGS,
     **rules.WORDINGS,
     **settings.WORDINGS,
+    **zookeeper.WORDINGS,
 }
 
 

@@ -1,0 +1,208 @@
+"""Events and levels of a ZooKeeper ensemble and of the brokers that run on it.
+
+An ensemble's ``epoch`` is the upper half of its zxids; ``controller_epoch`` is the number in ``/controller_epoch``.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from typing import Final, Literal, NamedTuple
+
+from kafkalab.engine.telemetry.events import Event
+
+TREE_INTERVAL_MS: Final = 200.0
+"""Znodes, sessions and watches are reported at most this often."""
+SESSIONS_TOLD_MAX: Final = 256
+"""Those of brokers come first."""
+WATCHES_TOLD_MAX: Final = 4_096
+VALUE_TOLD_BYTES_MAX: Final = 1_024
+_SECRET: Final = re.compile(
+    r'("(?:SCRAM-[\w-]+|[\w.-]{0,200}(?:password|secret|jaas\.config|keystore\.key|hmac))"\s*:\s*")(?:[^"\\]|\\.?)*'
+)
+
+EnsembleState = Literal["looking", "synchronizing", "following", "leading"]
+"""A server serves clients in the last two. An elected leader is ``synchronizing`` until a majority has its history."""
+Synchronization = Literal["DIFF", "TRUNC", "SNAP"]
+SessionState = Literal["connected", "disconnected", "expired"]
+ElectionStep = Literal["vacant", "won", "lost", "read", "pushed", "resigned"]
+
+
+def told_value(data: bytes | None) -> str | None:
+    """The beginning of a znode's data as text, with the values of JSON fields that hold credentials masked."""
+    return None if data is None else _SECRET.sub(r"\1…", data[:VALUE_TOLD_BYTES_MAX].decode(errors="backslashreplace"))
+
+
+# --- levels of the ensemble's servers ------------------------------------------------------------
+
+
+class EnsembleKey(NamedTuple):
+    node_id: int
+    kind: str = "ensemble"
+
+
+class EnsembleLevel(NamedTuple):
+    """A server's part in ZAB, reported by itself from its start on."""
+
+    state: EnsembleState
+    epoch: int
+    leader_id: int  # -1: unknown
+    last_zxid: int  # the last one that it has applied
+    members: tuple[int, ...]  # all servers of the ensemble
+
+
+class WatchFacts(NamedTuple):
+    path: str
+    session_id: int
+    on_children: bool  # otherwise on the znode's data or existence
+
+
+class ZkClientsKey(NamedTuple):
+    node_id: int
+    kind: str = "zk clients"
+
+
+class ZkClientsLevel(NamedTuple):
+    """What only the server that holds a client's connection knows. Every server reports it, when it has changed."""
+
+    connected: tuple[tuple[int, str], ...]  # (session id, the client's host:port)
+    watches: tuple[WatchFacts, ...]
+
+
+class SessionFacts(NamedTuple):
+    session_id: int
+    broker_id: int  # -1: another client
+    timeout_ms: int
+    left_ms: float  # from the report until the leader expires the session, unless it hears of it again
+
+
+class ZkSessionsKey(NamedTuple):
+    node_id: int
+    kind: str = "zk sessions"
+
+
+class ZkSessionsLevel(NamedTuple):
+    """The open sessions. The leader reports them after one was opened, closed or touched, and removes the level when it steps down."""
+
+    sessions: tuple[SessionFacts, ...]
+
+
+class ZnodeKey(NamedTuple):
+    path: str
+    kind: str = "znode"
+
+
+class ZnodeLevel(NamedTuple):
+    """One znode, reported by the leader when the znode or its list of children has changed. A tuple for speed.
+
+    A new leader cannot know which deletions its predecessor has reported. So it reports every znode, the root last, and readers
+    drop the znodes that have a lower ``epoch`` than the root.
+    """
+
+    epoch: int  # of the leader that reports it
+    value: str | None  # from ``told_value``
+    size_bytes: int
+    version: int
+    children_version: int
+    created_zxid: int
+    modified_zxid: int
+    modified_ms: int
+    owner: int = 0  # the session of an ephemeral znode
+
+
+# --- levels of brokers ---------------------------------------------------------------------------
+
+
+class ZkBrokerKey(NamedTuple):
+    node_id: int
+    kind: str = "zk broker"
+
+
+class ZkBrokerLevel(NamedTuple):
+    """What a broker on ZooKeeper believes, reported by itself from its start on. A broker that is cut off believes outdated things."""
+
+    session_id: int = 0  # 0: none yet, or it has expired
+    is_connected: bool = False
+    controller_id: int = -1  # its own id from winning the election until it resigns; -1: unknown
+    controller_epoch: int = 0
+
+
+OfZooKeeperNode = EnsembleKey | ZkClientsKey | ZkSessionsKey | ZkBrokerKey
+"""The levels that are removed when their node ends."""
+
+
+# --- events of the ensemble ----------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class EnsembleStateChanged(Event):
+    """A server of the ensemble changed its state."""
+
+    old_state: EnsembleState
+    new_state: EnsembleState
+    epoch: int
+    leader_id: int  # -1: unknown
+    cause: str = ""  # for "looking": "the connection to leader 203 was closed", "no majority has answered for 2 000 ms (syncLimit)"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class EnsembleLeaderElected(Event):
+    """A majority has the history of ``node_id``, which now serves as the leader of ``epoch``."""
+
+    epoch: int
+    followers: tuple[int, ...]  # those that have synchronized so far
+    last_zxid: int  # the newest of the history with which it won
+    cause: str = ""  # why it looked for a leader
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class FollowerSynchronized(Event):
+    """``node_id`` has taken over the history of its leader."""
+
+    leader_id: int
+    method: Synchronization
+    transactions: int  # those that it has received, beside a snapshot
+    last_zxid: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ZkSessionEnded(Event):
+    """A session was closed or has expired. The leader emits it when that is committed."""
+
+    session_id: int
+    broker_id: int  # -1: another client
+    is_expired: bool
+    timeout_ms: int
+    ephemerals: tuple[str, ...]  # the first few paths that were deleted with it
+
+
+# --- events of brokers ---------------------------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ZkSessionChanged(Event):
+    """The broker ``node_id`` has connected to a server, has lost that connection, or has learnt that its session has expired."""
+
+    state: SessionState
+    session_id: int
+    address: str = ""  # of the server
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class ControllerElectionStepped(Event):
+    """The broker ``node_id`` has done a step of an election.
+
+    - ``vacant``: its watch has fired, and ``/controller`` is gone.
+    - ``won``, ``lost``: the outcome of its attempt to create ``/controller``.
+    - ``read``: the winner has read the cluster's state.
+    - ``pushed``: the brokers that can be reached have answered the winner's first requests.
+    - ``resigned``: it is no longer the controller.
+    """
+
+    step: ElectionStep
+    controller_epoch: int  # from "won" to "pushed" the new one; otherwise the last that it knows
+    winner_id: int = -1  # for "lost", if it is known
+    znodes: int = 0  # for "read"
+    partitions: int = 0  # for "read" and "pushed"
+    brokers: int = 0  # for "pushed"
+    cause: str = ""  # for "resigned"
