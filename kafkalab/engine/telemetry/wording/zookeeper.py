@@ -80,7 +80,7 @@ def election_stepped(event: zk.ControllerElectionStepped, say: Voice) -> Words:
         case "pushed":
             brokers = say.trn("{n} broker", "{n} brokers", event.brokers)
             return Words(say.tr("{name} pushed the state to the brokers").format(name=name), brokers, partitions)
-        case "resigned":
+        case _:
             return Words(say.tr("{name} is no longer the controller").format(name=name), say.message(event.cause))
 
 
