@@ -88,6 +88,14 @@ class ConnectionOwner(Protocol):
         """The connection is about to be closed because of invalid bytes."""
 
 
+def reset_on_close(transport: asyncio.BaseTransport) -> None:
+    """Make the socket end with RST, as that of a killed process does."""
+    sock = transport.get_extra_info("socket")
+    # A faulty link can still hold back the news that the peer has closed the socket.
+    if sock is not None and sock.fileno() >= 0:
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _LINGER_RESET)
+
+
 class ServerConnection(asyncio.Protocol):
     """The protocol of one accepted connection, and the channel for its responses."""
 
@@ -179,7 +187,11 @@ class ServerConnection(asyncio.Protocol):
             # The dict has the APIs in the order of their first requests.
             first_api_key, _ = next(iter(self.info.stats.apis))
             return party_of(self.client_id, first_api_key, on_controller=self.is_on_controller)
-        return party_of_first_bytes(self.first_bytes, on_controller=self.is_on_controller)
+        return self.party_of(self.first_bytes)
+
+    def party_of(self, first_bytes: bytes) -> int | None:
+        """The party that begins a connection to this listener with these bytes; None while there are too few."""
+        return party_of_first_bytes(first_bytes, on_controller=self.is_on_controller)
 
     @property
     def first_bytes(self) -> bytes:
@@ -578,10 +590,7 @@ class ServerConnection(asyncio.Protocol):
         transport = self._transport or self._closing
         if transport is None:
             return
-        sock = transport.get_extra_info("socket")
-        # A faulty link can still hold back the news that the peer has closed the socket.
-        if sock is not None and sock.fileno() >= 0:
-            sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, _LINGER_RESET)
+        reset_on_close(transport)
         self.drop()
 
     def end(self) -> None:

@@ -84,9 +84,8 @@ class Subject(Protocol):
     def party(self) -> int | None:
         """The party at the other end; None while that is not known."""
 
-    @property
-    def is_on_controller(self) -> bool:
-        """Whether it was accepted by a controller's listener."""
+    def party_of(self, first_bytes: bytes) -> int | None:
+        """The party that begins an accepted connection with these bytes; None while there are too few."""
 
     @property
     def first_bytes(self) -> bytes:
@@ -292,7 +291,7 @@ class FaultyLink(asyncio.Protocol):
             return
         if self._party is None:
             data = self._first_bytes = self._first_bytes + data
-            self._party = party_of_first_bytes(self._had_before + data, on_controller=self._subject.is_on_controller)
+            self._party = self._subject.party_of(self._had_before + data)
             if self._party is None:
                 return
             self._first_bytes = b""

@@ -33,6 +33,21 @@ class PortBusy(Exception):
     """Another program listens on the address."""
 
 
+async def open_server(
+    loop: asyncio.AbstractEventLoop, accept: Callable[[], asyncio.Protocol], host: str | Sequence[str], port: int, *, serve: bool = True
+) -> asyncio.Server:
+    """Bind one address, or the same port on several.
+
+    :raises PortBusy: when the address is in use.
+    """
+    try:
+        return await loop.create_server(accept, host, port, backlog=BACKLOG, reuse_address=REUSE_ADDRESS, start_serving=serve)
+    except OSError as e:
+        if e.errno in (errno.EADDRINUSE, errno.EACCES):
+            raise PortBusy(f"port {port} on {host if isinstance(host, str) else ' and '.join(host)} is taken: {e.strerror}") from e
+        raise
+
+
 class Listener:
     """One bound address with its router and its live connections."""
 
@@ -95,19 +110,7 @@ class Listener:
 
         :raises PortBusy: when the address is in use.
         """
-        try:
-            self._server = await self.loop.create_server(
-                self._accept,
-                host,
-                port,
-                backlog=BACKLOG,
-                reuse_address=REUSE_ADDRESS,
-                start_serving=serve and self._has_room is None,
-            )
-        except OSError as e:
-            if e.errno in (errno.EADDRINUSE, errno.EACCES):
-                raise PortBusy(f"port {port} on {host if isinstance(host, str) else ' and '.join(host)} is taken: {e.strerror}") from e
-            raise
+        self._server = await open_server(self.loop, self._accept, host, port, serve=serve and self._has_room is None)
         if self._has_room is not None:
             # The event loop's server has resolved and bound the addresses; the acceptor takes over its sockets.
             name = f"node {self._node_id}, {self.name}"

@@ -49,7 +49,6 @@ class SentRequest:
 class PeerConnection(asyncio.Protocol):
     """One connection to another node. It is opened with the first request and dropped after any error."""
 
-    is_on_controller = False
     first_bytes = b""
 
     def __init__(self, network: NodeNetwork, node_id: int, address: tuple[str, int]) -> None:
@@ -68,6 +67,10 @@ class PeerConnection(asyncio.Protocol):
     def transport(self) -> asyncio.Transport | None:
         """The transport, once the connection is open."""
         return self._transport
+
+    def party_of(self, first_bytes: bytes) -> int:
+        """The node that was dialled."""
+        return self.party
 
     def reroute(self, transport: asyncio.Transport, *, sends_files: bool) -> None:
         """Send through this transport from now on."""
