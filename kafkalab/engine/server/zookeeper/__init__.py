@@ -1,0 +1,1 @@
+"""The shells of ZooKeeper mode. A KRaft cluster imports none of them."""

@@ -1,0 +1,115 @@
+"""Apache ZooKeeper 3.8.4, its shell, and brokers of Kafka 3.9.2, the last release that runs on it. Maven brings them together."""
+
+from __future__ import annotations
+
+import socket
+import subprocess
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from tests.support.apache.apache_kafka import START_TIMEOUT_S, classpath, free_port, java_client
+from tests.support.waiting import wait_for
+
+KAFKA_ON_ZOOKEEPER: Final = "3.9.2"
+
+
+@dataclass(frozen=True)
+class ApacheServer:
+    """A running server; ``process.kill()`` is its kill."""
+
+    address: str
+    process: subprocess.Popen[bytes]
+    log_file: Path
+
+    @property
+    def log(self) -> str:
+        return self.log_file.read_text(errors="replace")
+
+    def wait(self, is_ready: Callable[[], bool]) -> None:
+        wait_for(lambda: self.process.poll() is not None or is_ready(), f"a server at {self.address}", START_TIMEOUT_S)
+        assert self.process.poll() is None, f"the server ended:\n{self.log[-4000:]}"
+
+
+def java_39(main: str, *arguments: str) -> list[str]:
+    """The command line of a program of ZooKeeper or of Kafka 3.9, such as ``org.apache.kafka.tools.TopicCommand``."""
+    return java_client(main, *arguments, jars=classpath(KAFKA_ON_ZOOKEEPER))
+
+
+def four_letter_word(address: str, word: str) -> str:
+    """A server's answer to ``ruok``, ``srvr`` and the like; empty while it does not listen."""
+    host, _, port = address.rpartition(":")
+    try:
+        with socket.create_connection((host, int(port)), timeout=5) as sock:
+            sock.sendall(word.encode())
+            return b"".join(iter(lambda: sock.recv(65_536), b"")).decode()
+    except OSError:
+        return ""
+
+
+def zk_cli(connect: str, *lines: str) -> str:
+    """What zkCli prints, on both of its outputs, for these commands."""
+    command = java_39("org.apache.zookeeper.ZooKeeperMain", "-server", connect)
+    script = "".join(f"{line}\n" for line in (*lines, "quit"))
+    return subprocess.run(command, input=script, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=120).stdout
+
+
+@contextmanager
+def _server(main: str, file: Path, settings: Mapping[str, object], port: int, *, is_tuned: bool = False) -> Iterator[ApacheServer]:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
+    words = [word for word in java_39(main, str(file)) if not (is_tuned and "TieredStopAtLevel" in word)]
+    log_file = file.with_suffix(".log")
+    with log_file.open("w") as log:
+        process = subprocess.Popen([word.replace("LogLevel=error", "LogLevel=info") for word in words], stdout=log, stderr=log)
+    try:
+        yield ApacheServer(f"127.0.0.1:{port}", process, log_file)
+    finally:
+        process.kill()
+        process.wait()
+
+
+@contextmanager
+def apache_zookeeper(
+    directory: Path, servers: int = 1, config: Mapping[str, str] | None = None, *, is_tuned: bool = False
+) -> Iterator[list[ApacheServer]]:
+    """An ensemble that serves clients, with sessions of 1 to 60 s. ``is_tuned`` turns the optimising compiler on, for benchmarks."""
+    numbers = range(1, servers + 1)
+    peers = {f"server.{number}": f"127.0.0.1:{free_port()}:{free_port()}" for number in numbers if servers > 1}
+    common = {"tickTime": 500, "initLimit": 20, "syncLimit": 10, "maxSessionTimeout": 60_000, "clientPortAddress": "127.0.0.1"}
+    common |= {"admin.enableServer": "false", "4lw.commands.whitelist": "*", **peers, **(config or {})}
+    with ExitStack() as stack:
+        started = []
+        for number in numbers:
+            data_dir, port = directory / f"zookeeper-{number}", free_port()
+            data_dir.mkdir(parents=True, exist_ok=True)
+            (data_dir / "myid").write_text(str(number))
+            settings = {"dataDir": data_dir.as_posix(), "clientPort": port, **common}
+            main = "org.apache.zookeeper.server.quorum.QuorumPeerMain"
+            started.append(stack.enter_context(_server(main, data_dir.with_suffix(".cfg"), settings, port, is_tuned=is_tuned)))
+        for server in started:
+            server.wait(lambda server=server: "Mode:" in four_letter_word(server.address, "srvr"))
+        yield started
+
+
+@contextmanager
+def apache_broker(directory: Path, broker_id: int, connect: str, config: Mapping[str, str] | None = None) -> Iterator[ApacheServer]:
+    """A broker of Kafka 3.9 that has started. Its session lasts 6 s, and it is killed at the end."""
+    port = free_port()
+    settings = {
+        "broker.id": broker_id,
+        "listeners": f"PLAINTEXT://127.0.0.1:{port}",
+        "log.dirs": (directory / f"broker-{broker_id}").as_posix(),
+        "zookeeper.connect": connect,
+        "zookeeper.session.timeout.ms": 6_000,
+        "offsets.topic.replication.factor": 1,
+        "offsets.topic.num.partitions": 3,
+        "group.initial.rebalance.delay.ms": 0,
+        "log.cleaner.dedupe.buffer.size": 2 << 20,
+        **(config or {}),
+    }
+    with _server("kafka.Kafka", directory / f"broker-{broker_id}.properties", settings, port) as server:
+        server.wait(lambda: f"[KafkaServer id={broker_id}] started" in server.log)
+        yield server
