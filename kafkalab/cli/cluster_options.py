@@ -23,6 +23,8 @@ _IN_ENVIRONMENT: Final[Mapping[str, Callable[[str], Any]]] = {
     "advertised_host": str,
     "brokers": int,
     "controllers": int,
+    "zookeeper": int,
+    "zookeeper_port": int,
 }
 _OF_SETTINGS: Final = ("config", "config_file", "env_file", "topic")
 """The options that are not fields of ``ClusterOptions`` as they are."""
@@ -32,6 +34,12 @@ def _declared(
     brokers: Annotated[int | None, typer.Option(help="How many brokers (3).")] = None,
     controllers: Annotated[int | None, typer.Option(help="How many KRaft controllers (3).")] = None,
     combined: Annotated[bool, typer.Option("--combined", help="Each node is both broker and controller.")] = False,
+    zookeeper: Annotated[
+        int | None, typer.Option("--zookeeper", metavar="N", help="ZooKeeper mode, with 1, 3 or 5 ZooKeeper nodes instead of controllers.")
+    ] = None,
+    zookeeper_port: Annotated[
+        int | None, typer.Option("--zookeeper-port", metavar="PORT", help="ZooKeeper node i listens on PORT + i - 1 (2181).")
+    ] = None,
     port: Annotated[int | None, typer.Option("--port", help="Broker i listens on PORT + i - 1 (9092); 0 takes free ports.")] = None,
     host: Annotated[
         str | None, typer.Option("--host", metavar="HOST", help="Where brokers listen (127.0.0.1): an address or a name, 0.0.0.0 for all.")
@@ -100,11 +108,12 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
     """The options of the cluster. If one is invalid, the command prints the error and exits.
 
     :param environment: values for options that are not given: ``KAFKALAB_DATA_DIR``, ``_PORT``, ``_HOST``,
-        ``_ADVERTISED_HOST``, ``_BROKERS`` and ``_CONTROLLERS``.
+        ``_ADVERTISED_HOST``, ``_BROKERS``, ``_CONTROLLERS``, ``_ZOOKEEPER`` and ``_ZOOKEEPER_PORT``.
     """
     from kafkalab.cli.given_settings import with_settings
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.options import ClusterOptions
+    from kafkalab.engine.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT
     from kafkalab.engine.cluster.plan.listeners import default_port
     from kafkalab.engine.cluster.plan.settings import node_settings
     from kafkalab.engine.common.config import ConfigError
@@ -119,8 +128,10 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
         )
         if options.port is None:
             options = replace(options, port=default_port(options.config))
+        if options.zookeeper and "zookeeper_port" not in said and options.port != 0:
+            options = replace(options, zookeeper_port=DEFAULT_ZOOKEEPER_PORT)
         options.check()
-        node_settings(options.config, options.brokers)
+        node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))
     except (ConfigError, HostError, ValueError) as e:
         typer.echo(f"kafkalab {command}: {e}", err=True)
         raise typer.Exit(EXIT_USAGE) from None

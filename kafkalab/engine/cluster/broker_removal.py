@@ -19,6 +19,7 @@ from kafkalab.engine.cluster.nodes.node_supervisor import NodeSupervisor, RunSta
 from kafkalab.engine.cluster.plan.layout import BROKER
 from kafkalab.engine.cluster.snapshot import active_controller
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -54,7 +55,12 @@ class BrokerRemoval:
 
         :raises HostError: with the reason.
         """
-        if self._supervisor.node(self._broker_id).plan.roles != {BROKER}:
+        node = self._supervisor.node(self._broker_id)
+        if node.spec.is_zookeeper:
+            raise HostError(
+                translatable("Node {node} belongs to the ZooKeeper ensemble, whose size is fixed.").format(node=self._broker_id)
+            )
+        if node.plan.roles != {BROKER}:
             raise HostError(translatable("Node {node} is a controller, and cannot be removed as a broker.").format(node=self._broker_id))
         left = sum(BROKER in node.roles for node in self._supervisor.facts()) - 1
         if not left:
@@ -65,7 +71,11 @@ class BrokerRemoval:
                 text = translatable("{setting} is {value}, so topics could not be created with fewer brokers. Add a broker first.")
                 raise HostError(text.format(setting=key, value=settings[key]))
         if active_controller(self._hub.levels())[0] < 0:
-            raise HostError(translatable("The quorum has no leader."))
+            raise HostError(
+                translatable("The quorum has no leader.")
+                if node.spec.voters or node.spec.bootstrap_servers
+                else translatable("No broker is the controller.")
+            )
 
     def run(self) -> None:
         """Return when the broker has no replica, no process and no registration.
@@ -107,6 +117,9 @@ class BrokerRemoval:
                 raise HostError(text.format(node=self._broker_id, count=len(partitions_on(self._broker_id, self._hub.levels()))))
 
     def _unregister(self) -> None:
+        if self._supervisor.node(self._broker_id).plan.mode is MetadataMode.ZOOKEEPER:
+            # Its registration is an ephemeral znode, which goes with its session.
+            return
         with self._admin.task(
             translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id), self._request_s
         ) as client:

@@ -16,12 +16,13 @@ from functools import cached_property
 from types import MappingProxyType, NoneType, UnionType
 from typing import Annotated, Any, Final, Literal, TypeVar, Union, get_args, get_origin, get_type_hints
 
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 
 NodeId = Annotated[int, "node"]
 """A node by its id."""
-Party = int | Literal["clients"]
-"""One end of a link: the id of a node, or all clients."""
+Party = int | Literal["clients", "zookeeper"]
+"""One end of a link: the id of a node, all clients, or all ZooKeeper nodes."""
 Brokers = Annotated[Sequence[int], "brokers"]
 """The ids of brokers, in an order that matters."""
 DiskKind = Annotated[str, ("broken", "read_only", "vanished")]
@@ -110,7 +111,7 @@ class Parameter:
             case Kind.NODE | Kind.COUNT:
                 return int(word)
             case Kind.PARTY:
-                return word if word == CLIENTS_NAME else int(word)
+                return word if word in (CLIENTS_NAME, ZOOKEEPER) else int(word)
             case Kind.NUMBER:
                 return float(word)
             case Kind.BROKERS:
@@ -137,6 +138,8 @@ class Spoken:
         kind = self._command.parameter(name).kind
         if value is None or kind not in (Kind.NODE, Kind.PARTY):
             return value
+        if value == ZOOKEEPER:
+            return translatable("ZooKeeper")
         return translatable("clients") if value == CLIENTS_NAME else self._name_of(value)
 
     @property

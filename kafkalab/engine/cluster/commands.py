@@ -382,7 +382,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands):
         _says_isolate, title="Isolate", tip="Nothing gets through in either direction. Both ends notice only by timeouts.", menu=FAULTS
     )
     def isolate(self, a: Party, b: Party | None = None) -> None:
-        """Cut the link between two parties in both directions. A party is the id of a node, or ``"clients"`` for all clients.
+        """Cut the link between two parties in both directions. A party is the id of a node, ``"clients"`` or ``"zookeeper"``.
 
         Connections stay open at both ends, but nothing arrives, not even the end of a connection, and new ones cannot be opened.
         Both sides notice only by timeouts. Without ``b``, a node is cut from all other nodes, but not from clients.

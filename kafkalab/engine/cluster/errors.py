@@ -39,6 +39,16 @@ class PortInUse(HostError):
         """A free port to start with instead; None if the port is in the settings."""
 
 
+class ZooKeeperPortInUse(PortInUse):
+    """Another program uses a port that a ZooKeeper server should listen on."""
+
+    def __init__(self, host: str, port: int, proposed_port: int | None) -> None:
+        super().__init__(host, port, None, 1)
+        text = translatable("Port {port} on {host}, meant for ZooKeeper, is in use by another program. Start with --zookeeper-port {free}.")
+        self.args = (text.format(port=port, host=host, free=proposed_port or 0),)
+        self.proposed_zookeeper_port = proposed_port or 0
+
+
 class DataDirInUse(HostError):
     """Another process uses this data folder.
 

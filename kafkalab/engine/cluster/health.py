@@ -5,10 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from kafkalab.engine.cluster.snapshot import NodeFacts, active_controller
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.telemetry.levels import BrokerKey, BrokerLevel, Level, LevelKey, PartitionKey, PartitionLevel, TopicKey, TopicLevel
+from kafkalab.engine.telemetry.zookeeper import EnsembleKey, EnsembleLevel
 
 _NAMED_MAX = 3
+_NODES_OF_ROLES = (
+    (translatable("broker"), translatable("brokers")),
+    (translatable("controller"), translatable("controllers")),
+    (translatable("zookeeper"), translatable("ZooKeeper nodes")),
+)
 
 
 def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], *, partitions: bool, only_running: bool) -> str | None:
@@ -20,7 +27,13 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     running = [node for node in nodes if node.state == "running"]
     if not only_running and len(running) < len(nodes):
         return joined(_state_of(translatable("node"), node) for node in nodes if node.state != "running")
+    for node in (node for node in running if ZOOKEEPER in node.roles):
+        level = levels.get(EnsembleKey(node.node_id))
+        if not isinstance(level, EnsembleLevel) or level.state not in ("following", "leading"):
+            return translatable("ZooKeeper node {node_id} belongs to no majority with a leader").format(node_id=node.node_id)
     controller_id, epoch = active_controller(levels)
+    if controller_id == -1 and not any("controller" in node.roles for node in nodes):
+        return translatable("no broker is the controller (epoch {epoch})").format(epoch=epoch)
     if controller_id == -1:
         return translatable("no controller leads the quorum (epoch {epoch})").format(epoch=epoch)
     if not any("broker" in node.roles for node in running):
@@ -32,12 +45,12 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
 
 
 def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
-    """Why waiting is of no use; None if it may help. Without brokers or a majority of controllers a cluster never becomes ready."""
-    for role, nouns in ((translatable("broker"), translatable("brokers")), (translatable("controller"), translatable("controllers"))):
+    """Why waiting is of no use; None if it may help. A cluster needs a broker, and a majority of its quorum and of its ensemble."""
+    for role, nouns in _NODES_OF_ROLES:
         mine = [node for node in nodes if role in node.roles]
         gone = [node for node in mine if node.state in ("stopped", "killed", "crashed")]
         needed = 1 if role == "broker" else len(mine) // 2 + 1
-        if len(mine) - len(gone) < needed:
+        if mine and len(mine) - len(gone) < needed:
             why = joined((joined((_state_of(role, node), node.failure), ": ") for node in gone), "; ")
             text = translatable("{left} of {count} {nodes} are left ({reason})")
             return text.format(left=len(mine) - len(gone), count=len(mine), nodes=nouns, reason=why)
@@ -51,7 +64,8 @@ def _state_of(role: str, node: NodeFacts) -> str:
 def why_out_of_service(node: NodeFacts, levels: Mapping[LevelKey, Level]) -> str | None:
     """Why a broker is not in service, as a clause; None if it is."""
     level = levels.get(BrokerKey(node.node_id))
-    if not isinstance(level, BrokerLevel) or level.broker_epoch <= node.old_broker_epoch:
+    # A newer epoch need not be higher: a migration goes from ZooKeeper's zxids to offsets of the metadata log.
+    if not isinstance(level, BrokerLevel) or level.broker_epoch in (-1, node.old_broker_epoch):
         return translatable("broker {node_id} is not registered").format(node_id=node.node_id)
     if level.fenced:
         return translatable("broker {node_id} is fenced").format(node_id=node.node_id)

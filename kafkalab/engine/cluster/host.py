@@ -61,7 +61,7 @@ from kafkalab.engine.cluster.plan.layout import (
 )
 from kafkalab.engine.cluster.plan.ports import accepts_connections
 from kafkalab.engine.cluster.plan.reach import reach_of, warning_of_reach
-from kafkalab.engine.cluster.plan.settings import node_settings
+from kafkalab.engine.cluster.plan.settings import ensemble_settings, node_settings
 from kafkalab.engine.cluster.recorded_commands import RecordedCommands
 from kafkalab.engine.cluster.secure.folder import FOLDER_NAME, unmark_secure
 from kafkalab.engine.cluster.secure.users import set_passwords
@@ -69,6 +69,7 @@ from kafkalab.engine.cluster.snapshot import ClusterSnapshot, build_snapshot
 from kafkalab.engine.common.config import ConfigError, settings_without_effect, warning_of
 from kafkalab.engine.common.endpoints import LOOPBACK, Address, ListenerReach, address_text
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.missing_parts import explain_missing
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.cells import Cells
@@ -84,6 +85,7 @@ from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import BrokerKey, Level, LevelKey, QuorumKey
 from kafkalab.engine.telemetry.membership import NodeRemoved
 from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey, ZnodeKey
 from kafkalab.engine.why.history import EventHistory
 
 if TYPE_CHECKING:
@@ -133,7 +135,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         self._options: Final = options
         self._record = options.record
         self._listeners = options.check()
-        self._settings = node_settings(options.config, options.brokers)
+        self._settings = node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))
         self.hub: Final = TelemetryHub()
         """The telemetry of all nodes."""
         self._ring = self.hub.requests
@@ -159,7 +161,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         self._removing = threading.Lock()
         """Held during the removal of a broker: two at once would move replicas to each other."""
         self._old_switch_interval: float | None = None
-        self._links = LinkControl(self.hub, lambda: self.node_ids, self._apply_link_faults, BY_YOU)
+        self._links = LinkControl(self.hub, lambda: self.node_ids, self._apply_link_faults, BY_YOU, lambda: self.zookeeper_ids)
         self._clocks = ClockControl(self.hub, BY_YOU)
         self._rules = RuleControl(self.hub, self._apply_rules)
         self._has_sockets = runner_factory is None
@@ -189,24 +191,24 @@ class LocalCluster(RecordedCommands, LedgerAccess):
                 _log.warning(warning)
             if absent := find_absent_brokers(self.data_dir, cluster):
                 self.hub.emit(BrokersAbsent(at_ms=wall_ms(), node_id=-1, broker_ids=absent.broker_ids, cost=absent.cost))
-            controllers = [node.node_id for node in cluster.controllers]
-            others = [node_id for node_id in self._supervisor.nodes if node_id not in controllers]
+            first = [node.node_id for node in (*cluster.zookeepers, *cluster.controllers)]
+            others = [node_id for node_id in self._supervisor.nodes if node_id not in first]
         self._findings.start()
         self._ledger.start()
         if self._has_own_process:
             watch_for_starvation(self.hub, self._closing)
         failures: dict[int, str] = {}
-        for node_id in controllers:
+        for node_id in first:
             self._supervisor.launch(node_id)
         if self._options.isolation == "thread":
-            # If the controllers run first, brokers find them at once and need no retry.
-            failures.update(self._supervisor.await_started(controllers))
-            controllers = []
-            if not failures and sum(self._logs_of(node_id) for node_id in others) >= MANY_LOGS:
+            # If the controllers or the ensemble run first, brokers find them at once and need no retry.
+            failures.update(self._supervisor.await_started(first))
+            first = []
+            if not failures and not cluster.zookeepers and sum(self._logs_of(node_id) for node_id in others) >= MANY_LOGS:
                 self._await_active_controller()
         for node_id in others:
             self._supervisor.launch(node_id)
-        failures.update(self._supervisor.await_started([*controllers, *others]))
+        failures.update(self._supervisor.await_started([*first, *others]))
         if failures and not self._closing.is_set():
             raise ClusterStartError(failures)
 
@@ -289,7 +291,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         self._wait_until_listening(deadline)
 
     def close(self) -> None:
-        """Stop the brokers, then the controllers, and release the data folder. Does nothing if the host is closed."""
+        """Stop the brokers, then the controllers and ZooKeeper, and release the data folder. Does nothing if the host is closed."""
         with self._supervisor.changed:
             if self._closed:
                 return
@@ -367,8 +369,18 @@ class LocalCluster(RecordedCommands, LedgerAccess):
 
     @property
     def controller_ids(self) -> tuple[int, ...]:
-        """The ids of the controllers."""
+        """The ids of the KRaft controllers. With ZooKeeper there are none: :meth:`describe` names the broker that is the controller."""
         return tuple(node_id for node_id, node in self._supervisor.nodes.items() if CONTROLLER in node.plan.roles)
+
+    @property
+    def zookeeper_ids(self) -> tuple[int, ...]:
+        """The ids of the ZooKeeper nodes; a KRaft cluster has none."""
+        return tuple(node_id for node_id, node in self._supervisor.nodes.items() if ZOOKEEPER in node.plan.roles)
+
+    @property
+    def zookeeper_connect(self) -> str:
+        """The addresses of all ZooKeeper nodes, as its clients want them; empty for a KRaft cluster."""
+        return self._planned().zookeeper_connect
 
     @property
     def are_brokers_down(self) -> bool:
@@ -435,14 +447,36 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         return added
 
     def _forget(self, node_id: int) -> None:
-        """Take a node out of the plan for good, with the faults of its links."""
+        """Take a node out of the plan for good."""
         if not self._supervisor.is_down(node_id):
             self.stop(node_id)
-        self._links.heal(node_id, None)
         with self._supervisor.changed:
             self._plan = without_node(self.data_dir, self._planned(), node_id)
+        self._drop(node_id)
+
+    def _drop(self, node_id: int) -> None:
+        """Stop a node that the plan no longer has, and forget it with the faults of its links."""
+        if not self._supervisor.is_down(node_id):
+            self._supervisor.stop(node_id)
+        self._links.heal(node_id, None)
+        with self._supervisor.changed:
             self._supervisor.remove(self._supervisor.node(node_id))
         self.hub.emit(NodeRemoved(at_ms=wall_ms(), node_id=node_id))
+
+    def _adopt(self, cluster: ClusterPlan) -> None:
+        """Follow a changed plan: new nodes are added but not started, the others change at their next start, dropped ones stop."""
+        with self._supervisor.changed:
+            self._plan = cluster
+            for node_plan in cluster.nodes:
+                if (node := self._supervisor.nodes.get(node_plan.node_id)) is None:
+                    self._supervisor.add(node_plan, self._spec_of(cluster, node_plan))
+                else:
+                    node.plan, node.spec = node_plan, self._spec_of(cluster, node_plan)
+            dropped = self._supervisor.nodes.keys() - {node.node_id for node in cluster.nodes}
+        for node_id in sorted(dropped):
+            self._drop(node_id)
+        if not cluster.zookeepers:
+            self.hub.forget([key for key in self.hub.levels() if isinstance(key, ZnodeKey)])
 
     @property
     def _racks(self) -> Sequence[str]:
@@ -472,6 +506,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         :raises HostError: when that was not possible in time.
         """
         self._check_room()
+        self._check_own_quorum()
         deadline = time.monotonic() + timeout
         with self._admin.task(translatable("Raising kraft.version"), timeout) as client:
             let_voters_change(client)
@@ -496,11 +531,16 @@ class LocalCluster(RecordedCommands, LedgerAccess):
                         node_id=node_id, role=translatable(node.plan.role)
                     )
                 )
+        self._check_own_quorum()
         with self._admin.task(translatable("Raising kraft.version"), timeout) as client:
             let_voters_change(client)
         with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
             remove_voter(client, node_id)
         self._forget(node_id)
+
+    def _check_own_quorum(self) -> None:
+        if self._planned().zookeepers:
+            raise HostError(translatable("Controllers cannot be added or removed while the cluster uses ZooKeeper."))
 
     def _apply_rules(self) -> None:
         for runner in self._supervisor.live_runners():
@@ -565,6 +605,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             racks=self._racks,
             left_by_kafka=left_by_kafka,
             cluster_id=options.cluster_id,
+            ensemble=options.ensemble,
         )
         self._prepare_security(data_dir, cluster)
         for node_plan in cluster.nodes:
@@ -605,6 +646,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         assert self._data_dir is not None, "nodes have a folder"
         # Once a controller was added, new nodes must not take the initial voters for the present ones.
         finds_voters = node_plan.has_joined and any(node.has_joined for node in cluster.controllers)
+        is_server = ZOOKEEPER in node_plan.roles
         return NodeSpec(
             node_id=node_plan.node_id,
             roles=node_plan.roles,
@@ -613,14 +655,18 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             host=LOOPBACK,
             broker_port=node_plan.broker_port,
             controller_port=node_plan.controller_port,
-            voters={} if finds_voters else cluster.voters,
+            voters={} if finds_voters or is_server else cluster.voters,
             bootstrap_servers=cluster.controller_addresses if finds_voters else (),
-            config=self._settings_of(node_plan),
-            log_dirs=self._options.log_dirs,
+            config=ensemble_settings(self._options.config) if is_server else self._settings_of(node_plan),
+            log_dirs=1 if is_server else self._options.log_dirs,
             listeners=node_plan.listeners,
             inter_broker_listener=cluster.inter_broker_listener,
             peers=cluster.peers,
             kafka_version=self._options.kafka_version,
+            mode=node_plan.mode,
+            zookeeper_connect="" if is_server else cluster.zookeeper_connect,
+            zookeeper_servers={} if is_server else cluster.zookeeper_servers,
+            ensemble=cluster.ensemble if is_server else {},
         )
 
     def _settings_of(self, node_plan: NodePlan) -> Mapping[str, str]:
@@ -635,7 +681,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
     def _wait_until_healthy(self, deadline: float, *, partitions: bool, only_running: bool) -> None:
         timeout = max(0.0, seconds_left(deadline))
         found = translatable("its state is unknown")
-        with self._levels_until(deadline, kinds=None if partitions else (BrokerKey, QuorumKey)) as versions:
+        with self._levels_until(deadline, kinds=None if partitions else (BrokerKey, QuorumKey, EnsembleKey, ZkBrokerKey)) as versions:
             for levels in versions:
                 nodes = self._supervisor.facts()
                 found = why_unhealthy(nodes, levels, partitions=partitions, only_running=only_running) or ""

@@ -47,6 +47,9 @@ class Lab(LocalCluster):
     :param capture_mb: the memory for the requests that :meth:`requests` returns; 0 captures none.
     :param record: a file for ``kafkalab open``, such as ``run.kafkalab``, which is written as the cluster runs.
     :param record_contents: False leaves the keys, values and headers of records out of that file.
+    :param zookeeper: 1, 3 or 5 ZooKeeper nodes hold the metadata, and a broker is the controller; see :attr:`zookeeper_connect`.
+        ``controllers`` are then those that a migration to KRaft adds.
+    :param zookeeper_port: the client port of the first ZooKeeper node, which the others follow; 0 takes free ports.
     """
 
     def __init__(
@@ -68,9 +71,12 @@ class Lab(LocalCluster):
         capture_mb: float = CAPTURE_MB,
         record: str | os.PathLike[str] | None = None,
         record_contents: bool = True,
+        zookeeper: int = 0,
+        zookeeper_port: int = 0,
     ) -> None:
         check_types(HostError, str | os.PathLike | None, record=record, data_dir=data_dir)
         numbers = {"brokers": brokers, "controllers": controllers, "log_dirs": log_dirs, "port": 0 if port is None else port}
+        numbers |= {"zookeeper": zookeeper, "zookeeper_port": zookeeper_port}
         # NumPy's integers are no int, and work.
         check_types(HostError, int, **{name: value for name, value in numbers.items() if not hasattr(value, "__index__")})
         check_types(HostError, str | None, host=host, advertised_host=advertised_host)
@@ -99,6 +105,8 @@ class Lab(LocalCluster):
                 secure=secure,
                 kafka_version=None if kafka_version is None else str(kafka_version),
                 record=None if record is None else RecordOptions(path=Path(record).absolute(), source="Lab", has_contents=record_contents),
+                zookeeper=zookeeper,
+                zookeeper_port=zookeeper_port,
             )
         )
         self.capture(capture_mb)

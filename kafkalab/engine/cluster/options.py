@@ -9,10 +9,12 @@ from typing import Final, Literal
 
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.new_topics import NewTopic
+from kafkalab.engine.cluster.plan.ensemble import CLIENT_ADDRESS, EnsembleOptions
 from kafkalab.engine.cluster.plan.layout import check_cluster_id, check_options
-from kafkalab.engine.cluster.plan.listeners import ListenerPlans, plan_listeners
+from kafkalab.engine.cluster.plan.listeners import ListenerPlans, checked_host, plan_listeners
 from kafkalab.engine.cluster.secure.folder import is_marked_secure
 from kafkalab.engine.common.config.providers import fill_variables
+from kafkalab.engine.common.endpoints import LOCALHOST
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.protocol.names import UnknownName
 from kafkalab.engine.protocol.releases import release_named
@@ -67,6 +69,18 @@ class ClusterOptions:
     kafka_version: str | None = None
     """Clients are offered only the APIs and versions of this release of Kafka, such as ``2.8`` or ``3.x``."""
     record: RecordOptions | None = None
+    zookeeper: int = 0
+    """How many ZooKeeper servers hold the metadata; 0 is KRaft. With an ensemble, ``controllers`` are those that a migration adds."""
+    zookeeper_port: int = 0
+    """The client port of the first ZooKeeper server; the others follow it. 0 takes the ports of the last run, or free ones."""
+
+    @property
+    def ensemble(self) -> EnsembleOptions:
+        """
+        :raises HostError: when the address in the settings is none.
+        """
+        host = fill_variables(self.config).get(CLIENT_ADDRESS, LOCALHOST)
+        return EnsembleOptions(self.zookeeper, self.zookeeper_port, checked_host(CLIENT_ADDRESS, host))
 
     def check(self) -> ListenerPlans:
         """Check everything that does not depend on the nodes in the data folder; returns the planned listeners.
@@ -94,6 +108,7 @@ class ClusterOptions:
                         key=key
                     )
                 )
+        self.ensemble.check(combined=self.combined)
         listeners = plan_listeners(config, port=self.port, host=self.host, advertised_host=self.advertised_host, secure=secure)
         check_options(self.brokers, self.controllers, combined=self.combined, log_dirs=self.log_dirs, listeners=listeners)
         return listeners

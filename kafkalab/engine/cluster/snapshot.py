@@ -33,6 +33,7 @@ from kafkalab.engine.telemetry.levels import (
     TopicLevel,
 )
 from kafkalab.engine.telemetry.outlines import OutlineKey
+from kafkalab.engine.telemetry.zookeeper import EnsembleKey, EnsembleLevel, OfZooKeeperNode, ZkBrokerKey, ZkBrokerLevel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -48,6 +49,7 @@ class NodeSnapshot(ByFields):
     broker_epoch: int  # -1: not registered, or no broker
     fenced: bool  # for a broker: not in service as far as the controller knows
     quorum_state: str | None  # "leader", "follower", …; "observer" for a broker; None where it does not run
+    """A ZooKeeper node has "looking", "synchronizing", "following" or "leading"; a broker on ZooKeeper has None."""
 
     @property
     def is_running(self) -> bool:
@@ -138,8 +140,8 @@ class ClusterSnapshot(ByFields):
 
     cluster_id: str
     bootstrap_servers: str
-    controller: int  # the active one; -1: none is known
-    quorum_epoch: int
+    controller: int  # the active one, with ZooKeeper a broker; -1: none is known
+    quorum_epoch: int  # with ZooKeeper the controller's epoch
     nodes: tuple[NodeSnapshot, ...]
     topics: Mapping[str, TopicSnapshot]
     groups: Mapping[str, GroupSnapshot]
@@ -154,6 +156,11 @@ class ClusterSnapshot(ByFields):
             if node.node_id == node_id:
                 return node
         raise KeyError(node_id)
+
+    @property
+    def zookeeper_leader(self) -> int:
+        """The ZooKeeper node that leads the ensemble; -1: none."""
+        return next((node.node_id for node in self.nodes if node.is_running and node.quorum_state == "leading"), -1)
 
     def partition(self, topic: str, partition: int) -> PartitionSnapshot:
         """A partition by topic and number.
@@ -187,7 +194,11 @@ def build_snapshot(
     *, cluster_id: str, bootstrap_servers: str, nodes: Iterable[NodeFacts], levels: Mapping[LevelKey, Level]
 ) -> ClusterSnapshot:
     """Combine the hub's levels with what the host knows of its nodes."""
-    quorum = {key.node_id: value for key, value in levels.items() if isinstance(key, QuorumKey) and isinstance(value, QuorumLevel)}
+    states = {
+        key.node_id: value.state
+        for key, value in levels.items()
+        if isinstance(key, QuorumKey | EnsembleKey) and isinstance(value, QuorumLevel | EnsembleLevel)
+    }
     brokers = {key.broker_id: value for key, value in levels.items() if isinstance(key, BrokerKey) and isinstance(value, BrokerLevel)}
     controller, quorum_epoch = active_controller(levels)
     return ClusterSnapshot(
@@ -195,7 +206,7 @@ def build_snapshot(
         bootstrap_servers=bootstrap_servers,
         controller=controller,
         quorum_epoch=quorum_epoch,
-        nodes=tuple(_node(facts, brokers.get(facts.node_id), quorum.get(facts.node_id)) for facts in nodes),
+        nodes=tuple(_node(facts, brokers.get(facts.node_id), states.get(facts.node_id)) for facts in nodes),
         topics=MappingProxyType(_topics(levels)),
         groups=MappingProxyType(_groups(levels)),
         connections=sum(isinstance(key, ConnectionKey) for key in levels),
@@ -203,7 +214,21 @@ def build_snapshot(
 
 
 def active_controller(levels: Mapping[LevelKey, Level]) -> tuple[int, int]:
-    """The leader of the newest quorum epoch that any member knows, and that epoch; (-1, epoch) without a leader."""
+    """The leader of the newest quorum epoch that any member knows, and that epoch; (-1, epoch) without a leader.
+
+    A broker that ZooKeeper has elected comes first: the quorum of a migration has a leader before it takes over.
+    """
+    of_quorum, elected = _quorum_leader(levels), _elected_broker(levels)
+    return of_quorum if elected[0] < 0 and (of_quorum[0] >= 0 or not elected[1]) else elected
+
+
+def _elected_broker(levels: Mapping[LevelKey, Level]) -> tuple[int, int]:
+    beliefs = {key.node_id: value for key, value in levels.items() if isinstance(key, ZkBrokerKey) and isinstance(value, ZkBrokerLevel)}
+    epoch = max((one.controller_epoch for one in beliefs.values()), default=0)
+    return next((node_id for node_id, one in beliefs.items() if (one.controller_id, one.controller_epoch) == (node_id, epoch)), -1), epoch
+
+
+def _quorum_leader(levels: Mapping[LevelKey, Level]) -> tuple[int, int]:
     leader_id, epoch = -1, 0
     for key, value in levels.items():
         if isinstance(key, QuorumKey) and isinstance(value, QuorumLevel) and value.epoch >= epoch:
@@ -215,7 +240,7 @@ def active_controller(levels: Mapping[LevelKey, Level]) -> tuple[int, int]:
     return leader_id, epoch
 
 
-def _node(facts: NodeFacts, broker: BrokerLevel | None, quorum: QuorumLevel | None) -> NodeSnapshot:
+def _node(facts: NodeFacts, broker: BrokerLevel | None, quorum_state: str | None) -> NodeSnapshot:
     return NodeSnapshot(
         node_id=facts.node_id,
         roles=facts.roles,
@@ -225,7 +250,7 @@ def _node(facts: NodeFacts, broker: BrokerLevel | None, quorum: QuorumLevel | No
         failure=facts.failure,
         broker_epoch=broker.broker_epoch if broker is not None else -1,
         fenced=("broker" in facts.roles) and (broker is None or broker.fenced),
-        quorum_state=quorum.state if quorum is not None else None,
+        quorum_state=quorum_state,
     )
 
 
@@ -318,4 +343,4 @@ def _groups(levels: Mapping[LevelKey, Level]) -> dict[str, GroupSnapshot]:
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """The levels that a node reports of itself, which are removed when it ends."""
     own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | OlderSegmentsKey | OutlineKey | ConnectionKey | LogsKey | HeldKey
-    return [key for key in keys if isinstance(key, own) and key.node_id == node_id]
+    return [key for key in keys if isinstance(key, (own, OfZooKeeperNode)) and key.node_id == node_id]

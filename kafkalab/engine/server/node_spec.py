@@ -72,7 +72,9 @@ class NodeSpec:
     mode: MetadataMode = MetadataMode.KRAFT
     """How a broker or controller runs. This decides, and not a ``zookeeper.connect`` in ``config``."""
     zookeeper_connect: str = ""
-    """``host:port,host:port/chroot`` of the ensemble; empty in KRaft mode and on the ensemble's own servers."""
+    """``host:port,host:port/chroot`` of the ensemble; empty in a cluster without one, and on its own servers."""
+    zookeeper_servers: Mapping[int, Address] = field(default_factory=dict)
+    """The node ids behind the addresses in ``zookeeper_connect``, for the faults of links; empty for a foreign ensemble."""
     ensemble: Mapping[int, Address] = field(default_factory=dict)
     """On a ZooKeeper server, the peer addresses of all servers by their ids, its own too. Empty for a standalone server."""
 

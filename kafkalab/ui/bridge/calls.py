@@ -9,6 +9,7 @@ from typing import Any, Final
 from kafkalab.engine.cluster.command import CLIENTS_NAME, Call, Command, Kind, NameOf, Parameter, Party
 from kafkalab.engine.cluster.commands import COMMANDS, ForwardedCommands, call, parse_order
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.faults import CLIENTS, pair_of
 from kafkalab.ui.model.links import Link
@@ -72,7 +73,7 @@ def link_of(asked: Call | Several) -> Link:
         return link_of(asked.calls[0])
     values = asked.values
     given = [values[one.name] for one in asked.command.parameters if one.kind in (Kind.PARTY, Kind.NODE)]
-    ends = [_node_id(end) for end in given if end is not None]
+    ends = [_node_id(end) for end in given if end not in (None, ZOOKEEPER)]
     if len(ends) > 1:
         return Link.between(*pair_of(ends[0], ends[1]))
     if ends:

@@ -5,12 +5,13 @@ from __future__ import annotations
 import math
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
 from kafkalab.engine.cluster.command import CLIENTS_NAME, Party
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.faults.network import CLIENTS, LinkFault
 from kafkalab.engine.telemetry.events import LinkCut, LinkHealed, LinkImpaired
@@ -23,11 +24,20 @@ class LinkControl:
 
     :param node_ids: returns the ids of all nodes.
     :param apply: called with a node's id when its faults have changed; returns when the node has applied them.
+    :param zookeeper_ids: returns the ids that the party ``zookeeper`` stands for.
     """
 
-    def __init__(self, hub: TelemetryHub, node_ids: Callable[[], Collection[int]], apply: Callable[[int], None], cause: str) -> None:
+    def __init__(
+        self,
+        hub: TelemetryHub,
+        node_ids: Callable[[], Collection[int]],
+        apply: Callable[[int], None],
+        cause: str,
+        zookeeper_ids: Callable[[], Collection[int]] = tuple,
+    ) -> None:
         self._hub = hub
         self._node_ids = node_ids
+        self._zookeeper_ids = zookeeper_ids
         self._apply = apply
         self._cause = cause
         self._faults: dict[tuple[int, int], LinkFault] = {}
@@ -45,25 +55,25 @@ class LinkControl:
 
     def isolate(self, a: Party, b: Party | None) -> None:
         """Cut a link in both directions; without ``b``, the links to all other nodes."""
-        first = self._party(a)
-        others = [self._party(b)] if b is not None else [node_id for node_id in self._node_ids() if node_id != first]
-        self._change([self._pair(first, other) for other in others], both_ways=True, is_cut=True)
+        ends = self._ends(a)
+        apart = [(end, other) for end in ends for other in self._node_ids() if other not in ends]
+        self._change(apart if b is None else self._pairs(a, b), both_ways=True, is_cut=True)
 
     def cut(self, a: Party, b: Party) -> None:
         """Cut a link in one direction."""
-        self._change([self._pair(self._party(a), self._party(b))], both_ways=False, is_cut=True)
+        self._change(self._pairs(a, b), both_ways=False, is_cut=True)
 
     def delay(self, a: Party, b: Party, ms: float, jitter: float, *, one_way: bool) -> None:
         """Delay data."""
         if not (ms >= 0 and 0 <= jitter < math.inf):
             raise HostError(translatable("A delay must be 0 ms or more, not {ms:g} ± {jitter:g} ms.").format(ms=ms, jitter=jitter))
-        self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, delay_ms=float(ms), jitter_ms=float(jitter))
+        self._change(self._pairs(a, b), both_ways=not one_way, delay_ms=float(ms), jitter_ms=float(jitter))
 
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool) -> None:
         """Lose data, which is then sent again."""
         if not 0 <= probability <= 1:
             raise HostError(translatable("A probability must be from 0 to 1, not {probability:g}.").format(probability=probability))
-        self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, loss=float(probability))
+        self._change(self._pairs(a, b), both_ways=not one_way, loss=float(probability))
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool) -> None:
         """Limit the bandwidth."""
@@ -71,13 +81,13 @@ class LinkControl:
             raise HostError(
                 translatable("A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.").format(rate=bytes_per_second)
             )
-        self._change([self._pair(self._party(a), self._party(b))], both_ways=not one_way, bytes_per_second=float(bytes_per_second))
+        self._change(self._pairs(a, b), both_ways=not one_way, bytes_per_second=float(bytes_per_second))
 
     def heal(self, a: Party | None, b: Party | None) -> None:
         """Remove the faults between two parties, all of one party, or all."""
-        parties = frozenset(self._party(party) for party in (a, b) if party is not None)
+        parties = [frozenset(self._ends(party)) for party in (a, b) if party is not None]
         with self._commands:
-            healed = [direction for direction in self._faults if parties <= set(direction)]
+            healed = [direction for direction in self._faults if _joins(direction, parties)]
             for direction in healed:
                 del self._faults[direction]
             self._tell(healed)
@@ -86,9 +96,13 @@ class LinkControl:
 
     # --- inside ----------------------------------------------------------------------------------------
 
-    def _party(self, party: Party) -> int:
+    def _ends(self, party: Party) -> Collection[int]:
         if party == CLIENTS_NAME:
-            return CLIENTS
+            return (CLIENTS,)
+        if party == ZOOKEEPER:
+            if not (servers := self._zookeeper_ids()):
+                raise HostError(translatable("This cluster has no ZooKeeper."))
+            return servers
         known = self._node_ids()
         if isinstance(party, bool) or not isinstance(party, int) or party not in known:
             raise HostError(
@@ -96,17 +110,18 @@ class LinkControl:
                     node_id=party, ids=", ".join(str(one) for one in known) or "none"
                 )
             )
-        return party
+        return (party,)
 
-    @staticmethod
-    def _pair(a: int, b: int) -> tuple[int, int]:
-        if a == b:
+    def _pairs(self, a: Party, b: Party) -> list[tuple[int, int]]:
+        sources, targets = self._ends(a), self._ends(b)
+        pairs = [(source, target) for source in sources for target in targets if source != target]
+        if not pairs:
             raise HostError(
                 translatable("There is no link from {party} to {other_party}: a link has two ends.").format(
-                    party=_name(a), other_party=_name(b)
+                    party=_name(min(sources)), other_party=_name(min(targets))
                 )
             )
-        return a, b
+        return pairs
 
     def _change(self, pairs: Iterable[tuple[int, int]], *, both_ways: bool, **what: Any) -> None:
         with self._commands:
@@ -142,6 +157,13 @@ class LinkControl:
         for node_id in sorted(touched):
             self._apply(node_id)
         self._hub.level(LinksKey(), links_level(fault for _, fault in sorted(self._faults.items())))
+
+
+def _joins(direction: tuple[int, int], parties: Sequence[Collection[int]]) -> bool:
+    """Whether each party has an end of the link. A party that is named twice has all its links, as if it were named once."""
+    if len(parties) == 2 and parties[0] != parties[1]:
+        return any(one in parties[0] and other in parties[1] for one, other in (direction, direction[::-1]))
+    return not parties or any(end in parties[0] for end in direction)
 
 
 def links_level(faults: Iterable[LinkFault]) -> LinksLevel | None:

@@ -29,6 +29,7 @@ from kafkalab.engine.cluster.nodes.runner import Runner, RunnerFactory
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, NodePlan
 from kafkalab.engine.cluster.plan.ports import hold_ports
 from kafkalab.engine.cluster.snapshot import NodeFacts, active_controller, keys_of_node
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
@@ -361,7 +362,7 @@ class NodeSupervisor:
         self._hub.emit(NodeStopped(at_ms=wall_ms(), node_id=node.plan.node_id, cause=BY_YOU))
 
     def stop_all(self) -> None:
-        """Stop the brokers, then the controllers."""
+        """Stop the brokers, then the controllers, then ZooKeeper."""
         with self.changed:
             nodes = list(self.nodes.values())
         for together, timeout, hands_over in self._order_of_stopping(nodes):
@@ -375,12 +376,16 @@ class NodeSupervisor:
         Each comes with its timeout, and with whether its nodes hand over their leaderships: the last group cannot.
         """
         active_id, _ = active_controller(self._hub.levels())
-        only_brokers = [node for node in nodes if CONTROLLER not in node.plan.roles]
         active = [node for node in nodes if node.plan.node_id == active_id]
+        only_brokers = [node for node in nodes if node.plan.roles == {BROKER} and node not in active]
         others = [node for node in nodes if CONTROLLER in node.plan.roles and node not in active]
         orderly_s = STOP_TIMEOUT_S if self._has_majority() else QUICK_STOP_TIMEOUT_S
         yield only_brokers, orderly_s, True
-        if any(BROKER in node.plan.roles for node in (*active, *others)):
+        if any(node.plan.roles == {BROKER} for node in active):
+            # The controller that ZooKeeper has elected is the last broker.
+            yield active, QUICK_STOP_TIMEOUT_S, False
+            yield others, QUICK_STOP_TIMEOUT_S, False
+        elif any(BROKER in node.plan.roles for node in (*active, *others)):
             # Combined nodes need the active controller for their controlled shutdown, so its own node stops last.
             yield others, orderly_s, True
             yield active, orderly_s if not others else QUICK_STOP_TIMEOUT_S, True
@@ -388,6 +393,7 @@ class NodeSupervisor:
             # The quorum's leader hands over to the controllers that still run.
             yield active, QUICK_STOP_TIMEOUT_S, True
             yield others, QUICK_STOP_TIMEOUT_S, False
+        yield [node for node in nodes if ZOOKEEPER in node.plan.roles], QUICK_STOP_TIMEOUT_S, False
 
     def _stop_together(self, nodes: Sequence[SupervisedNode], timeout: float, *, hands_over: bool) -> None:
         stop = partial(self._stop, timeout=timeout, hands_over=hands_over)
@@ -398,9 +404,9 @@ class NodeSupervisor:
             thread.join()
 
     def _has_majority(self) -> bool:
-        controllers = [node for node in self.nodes.values() if CONTROLLER in node.plan.roles]
-        running = [node for node in controllers if node.state is RunState.RUNNING]
-        return len(running) > len(controllers) // 2
+        """Whether the quorum and the ensemble, as far as the cluster has them, can commit."""
+        groups = ([node for node in self.nodes.values() if role in node.plan.roles] for role in (CONTROLLER, ZOOKEEPER))
+        return all(sum(node.state is RunState.RUNNING for node in group) > len(group) // 2 for group in groups if group)
 
     # --- pauses ----------------------------------------------------------------------------------------
 

@@ -1,6 +1,7 @@
 """The nodes of a cluster and their listeners: planned once, then kept in ``cluster.json``.
 
-Brokers have the ids 1 to N, controllers 101 to 100 + N; in combined mode the nodes 1 to N are both. A port in the options is
+Brokers have the ids 1 to N, controllers 101 to 100 + N; in combined mode the nodes 1 to N are both. In ZooKeeper mode the
+ensemble has the ids 201 to 200 + N, and there are no controllers until a migration adds them. A port in the options is
 that of broker 1, and the others follow it. Without one, each node takes a free port and keeps it.
 """
 
@@ -10,17 +11,28 @@ import json
 import logging
 import os
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from random import Random
 from typing import Any, Final
 
-from kafkalab.engine.cluster.errors import HostError, PortInUse
+from kafkalab.engine.cluster.errors import HostError, PortInUse, ZooKeeperPortInUse
+from kafkalab.engine.cluster.plan.ensemble import FIRST_ZOOKEEPER_ID, NO_ENSEMBLE, EnsembleOptions
 from kafkalab.engine.cluster.plan.listeners import OWN_LISTENER, OWN_TLS_LISTENER, ListenerPlans, plan_listeners
 from kafkalab.engine.cluster.plan.ports import PORT_MAX, busy_address, free_ports, is_port_free, propose_port
-from kafkalab.engine.common.endpoints import BROKER_LISTENER, CONTROLLER_LISTENER, LOOPBACK, Address, Endpoint, address_text
+from kafkalab.engine.common.endpoints import (
+    BROKER_LISTENER,
+    CONTROLLER_LISTENER,
+    LOOPBACK,
+    ZOOKEEPER_LISTENER,
+    ZOOKEEPER_PEER_LISTENER,
+    Address,
+    Endpoint,
+    address_text,
+)
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, log_directories
 
@@ -28,6 +40,8 @@ _log = logging.getLogger(__name__)
 
 FILE_NAME: Final = "cluster.json"
 FILE_VERSION: Final = 1
+ZOOKEEPER_FILE_VERSION: Final = 2
+"""Only for clusters that have or had an ensemble, so that versions without ZooKeeper refuse these and open all others."""
 FIRST_CONTROLLER_ID: Final = 101
 NODES_MAX: Final = 99
 """The largest number of brokers, and of controllers: broker ids stay below those of controllers."""
@@ -59,16 +73,18 @@ class NodePlan:
     """A node of Apache Kafka: the cluster's folder itself is its log directory."""
     rack: str | None = None
     """The rack of a broker."""
+    mode: MetadataMode = MetadataMode.KRAFT
+    """How a broker or controller runs. The modes of all nodes are the state of a migration."""
 
     @property
     def role(self) -> str:
-        """``broker``, ``controller`` or ``broker,controller``."""
+        """``broker``, ``controller``, ``broker,controller`` or ``zookeeper``."""
         return ",".join(sorted(self.roles))
 
     @property
     def broker_listeners(self) -> tuple[Endpoint, ...]:
         """The listeners for clients and other brokers."""
-        return tuple(listener for listener in self.listeners if listener.name != CONTROLLER_LISTENER)
+        return tuple(listener for listener in self.listeners if BROKER in self.roles and listener.name != CONTROLLER_LISTENER)
 
     @property
     def controller_listener(self) -> Endpoint | None:
@@ -148,6 +164,34 @@ class ClusterPlan:
         return tuple(node for node in self.nodes if CONTROLLER in node.roles)
 
     @property
+    def zookeepers(self) -> tuple[NodePlan, ...]:
+        """The servers of the ensemble; each has its listener for clients, then that for the other servers."""
+        return tuple(node for node in self.nodes if ZOOKEEPER in node.roles)
+
+    @property
+    def ensemble(self) -> dict[int, Address]:
+        """The addresses at which the ZooKeeper servers reach each other, by id."""
+        return {node.node_id: node.listeners[1].local_address for node in self.zookeepers}
+
+    @property
+    def zookeeper_servers(self) -> dict[int, Address]:
+        """The addresses at which clients reach the ZooKeeper servers, by id."""
+        return {node.node_id: node.listeners[0].advertised or node.listeners[0].local_address for node in self.zookeepers}
+
+    @property
+    def zookeeper_connect(self) -> str:
+        """The same as ZooKeeper's clients take them; empty without an ensemble."""
+        return ",".join(node.address for node in self.zookeepers)
+
+    @property
+    def mode_of_new_brokers(self) -> MetadataMode:
+        """The mode that the most advanced broker has, so that a new broker does not take a migration back."""
+        if all(node.has_left for node in self.zookeepers):
+            return MetadataMode.KRAFT
+        modes = {node.mode for node in self.brokers if not node.has_left}
+        return next((mode for mode in (MetadataMode.KRAFT, MetadataMode.MIGRATING) if mode in modes), MetadataMode.ZOOKEEPER)
+
+    @property
     def peers(self) -> dict[int, Address]:
         """Local addresses of brokers whose inter-broker listener advertises an address for other machines.
 
@@ -162,8 +206,8 @@ class ClusterPlan:
         return found
 
 
-def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[int, frozenset[str]]:
-    """The roles of each node by its id.
+def roles_of_nodes(brokers: int, controllers: int, *, combined: bool, zookeeper: int = 0) -> dict[int, frozenset[str]]:
+    """The roles of each node by its id. An ensemble takes the place of the controllers.
 
     :raises HostError: when there would be no broker, no controller, or too many of either.
     """
@@ -172,25 +216,31 @@ def roles_of_nodes(brokers: int, controllers: int, *, combined: bool) -> dict[in
             text = translatable("The number of {nodes} must be 1 to {limit}, not {count}.")
             raise HostError(text.format(nodes=name, count=count, limit=NODES_MAX))
     roles: dict[int, set[str]] = {node_id: {BROKER} for node_id in range(1, brokers + 1)}
-    first = 1 if combined else FIRST_CONTROLLER_ID
-    for node_id in range(first, first + controllers):
-        roles.setdefault(node_id, set()).add(CONTROLLER)
+    first = FIRST_ZOOKEEPER_ID if zookeeper else 1 if combined else FIRST_CONTROLLER_ID
+    for node_id in range(first, first + (zookeeper or controllers)):
+        roles.setdefault(node_id, set()).add(ZOOKEEPER if zookeeper else CONTROLLER)
     return {node_id: frozenset(names) for node_id, names in sorted(roles.items())}
 
 
-def roles_in_folder(data_dir: Path, brokers: int, controllers: int, *, combined: bool) -> dict[int, frozenset[str]]:
+def roles_in_folder(data_dir: Path, brokers: int, controllers: int, *, combined: bool, zookeeper: int = 0) -> dict[int, frozenset[str]]:
     """The roles of the nodes that a start in this folder has: with those that were added, without those that were removed.
 
     :raises HostError: when a number is out of its range, or ``cluster.json`` is invalid.
     """
-    roles = roles_of_nodes(brokers, controllers, combined=combined)
-    known = remembered_plan(data_dir)
-    for node in () if known is None else known.nodes:
-        if node.has_left:
-            roles.pop(node.node_id, None)
-        elif node.has_joined:
-            roles[node.node_id] = node.roles
-    return roles
+    roles = roles_of_nodes(brokers, controllers, combined=combined, zookeeper=zookeeper)
+    if (known := remembered_plan(data_dir)) is None:
+        return roles
+    gone = {node.node_id for node in known.nodes if node.has_left}
+    return {node_id: names for node_id, names in _with_later_nodes(roles, known).items() if node_id not in gone}
+
+
+def _with_later_nodes(roles: Mapping[int, frozenset[str]], known: ClusterPlan) -> dict[int, frozenset[str]]:
+    """The nodes of the options, and those that were added since. Options with an ensemble get the nodes that its migration has left."""
+    found = dict(roles)
+    if known.zookeepers and frozenset({ZOOKEEPER}) in roles.values():
+        found = {node_id: names for node_id, names in roles.items() if BROKER in names}
+        found |= {node.node_id: node.roles for node in (*known.controllers, *known.zookeepers)}
+    return found | {node.node_id: node.roles for node in known.nodes if node.has_joined}
 
 
 def check_cluster_id(cluster_id: str) -> None:
@@ -241,6 +291,7 @@ def plan(
     racks: Sequence[str] = (),
     left_by_kafka: ClusterPlan | None = None,
     cluster_id: str | None = None,
+    ensemble: EnsembleOptions = NO_ENSEMBLE,
 ) -> ClusterPlan:
     """The cluster of a folder, as it ran there before or a new one. Writes ``cluster.json``.
 
@@ -253,7 +304,7 @@ def plan(
     """
     check_options(brokers, controllers, combined=combined, log_dirs=log_dirs, listeners=listeners)
     if left_by_kafka is None:
-        roles = roles_of_nodes(brokers, controllers, combined=combined)
+        roles = roles_of_nodes(brokers, controllers, combined=combined, zookeeper=ensemble.size)
         known = remembered_plan(data_dir)
     else:
         roles = {node.node_id: node.roles for node in left_by_kafka.nodes}
@@ -268,7 +319,8 @@ def plan(
                     "{found}, or choose another folder."
                 ).format(path=data_dir, found=known.cluster_id, asked=cluster_id)
             )
-        roles |= {node.node_id: node.roles for node in known.nodes if node.has_joined}
+        _check_same_ensemble(data_dir, known, ensemble.size)
+        roles = _with_later_nodes(roles, known)
         gone = {node.node_id for node in known.nodes if node.has_left}
         _check_log_dirs(data_dir, known, log_dirs)
         _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
@@ -283,7 +335,10 @@ def plan(
     kept = {listener.port for node in remembered.values() for listener in node.listeners}
     ports = _Ports(_check_broker_ports(listeners, [place for node_id, place in places.items() if node_id not in gone]), kept, rng)
     voters = {node_id: remembered.get(node_id) for node_id, names in roles.items() if CONTROLLER in names}
+    servers = [node_id for node_id, names in sorted(roles.items()) if ZOOKEEPER in names and node_id not in gone]
+    client_ports = _check_ensemble_ports(ensemble, servers, ports)
     quorum = _quorum_ports(listeners.controller, voters, ports)
+    mode = known.mode_of_new_brokers if known is not None else MetadataMode.ZOOKEEPER if servers else MetadataMode.KRAFT
     nodes = []
     for node_id, names in sorted(roles.items()):
         if node_id in gone:
@@ -292,7 +347,14 @@ def plan(
         own = _broker_listeners(listeners, place, old, ports, is_added=node_id not in places) if BROKER in names else []
         if CONTROLLER in names:
             own.append(_on_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
-        node = replace(old or NodePlan(node_id, names, ()), roles=names, listeners=tuple(own))
+        if ZOOKEEPER in names:
+            own = [
+                ensemble.client_listener(client_ports.get(node_id) or ports.take(ensemble.host, _port_of(old, ZOOKEEPER_LISTENER))),
+                Endpoint.at(ZOOKEEPER_PEER_LISTENER, LOOPBACK, ports.take(LOOPBACK, _port_of(old, ZOOKEEPER_PEER_LISTENER))),
+            ]
+        node = replace(
+            old or NodePlan(node_id, names, (), mode=mode if BROKER in names else MetadataMode.KRAFT), roles=names, listeners=tuple(own)
+        )
         if racks and node_id in places:
             node = replace(node, rack=racks[place % len(racks)] or None)
         nodes.append(node)
@@ -343,6 +405,23 @@ def _check_broker_ports(listeners: ListenerPlans, places: Sequence[int]) -> set[
                     raise PortInUse(address, port, proposed, span[-1] + 1, listener=None if is_main else asked.name)
                 taken.add(port)
     return taken
+
+
+def _check_ensemble_ports(asked: EnsembleOptions, servers: Sequence[int], ports: _Ports) -> dict[int, int]:
+    """The configured client ports of ZooKeeper servers by their ids.
+
+    :raises HostError: when another program or a broker uses one.
+    """
+    wanted = {node_id: asked.port + place for place, node_id in enumerate(servers) if asked.port}
+    for port in wanted.values():
+        if port in ports.taken:
+            raise HostError(
+                translatable("Port {port} is meant for a broker and for ZooKeeper. Choose ports further apart.").format(port=port)
+            )
+        if (address := busy_address(asked.host, port)) is not None:
+            raise ZooKeeperPortInUse(address, port, propose_port(asked.host, asked.port, range(len(servers))))
+    ports.taken.update(wanted.values())
+    return wanted
 
 
 def _broker_listeners(
@@ -402,7 +481,7 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     :raises HostError: when there are too many, or no port is free.
     """
     known = remembered_plan(data_dir) or cluster
-    first = max(FIRST_CONTROLLER_ID, *(node.node_id + 1 for node in known.nodes))
+    first = max(FIRST_CONTROLLER_ID, *(node.node_id + 1 for node in (*known.brokers, *known.controllers)))
     if first >= FIRST_CONTROLLER_ID + NODES_MAX:
         raise HostError(translatable("A cluster can have at most {count} controllers, including removed ones.").format(count=NODES_MAX))
     like = cluster.controllers[0].controller_listener
@@ -411,6 +490,22 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     added = NodePlan(first, frozenset({CONTROLLER}), (_on_port(like, port),), has_joined=True)
     remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
     return replace(cluster, nodes=(*cluster.nodes, added))
+
+
+def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, count: int, rng: Random) -> ClusterPlan:
+    """Add the controllers of a migration to the plan and to ``cluster.json``.
+
+    :raises HostError: when the number is out of its range, or a port is not free.
+    """
+    known, asked = remembered_plan(data_dir) or cluster, listeners.controller
+    ids = [node_id for node_id, names in roles_of_nodes(1, count, combined=False).items() if CONTROLLER in names]
+    ports = _Ports({listener.port for node in known.nodes for listener in node.listeners}, (), rng)
+    wanted = _quorum_ports(asked, dict.fromkeys(ids), ports)
+    added = [
+        NodePlan(one, frozenset({CONTROLLER}), (_on_port(asked, ports.take(asked.host, wanted.get(one))),), mode=MetadataMode.MIGRATING)
+        for one in ids
+    ]
+    return replanned(data_dir, cluster, lambda plan: replace(plan, nodes=(*plan.nodes, *added)))
 
 
 def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, racks: Sequence[str], rng: Random) -> ClusterPlan:
@@ -425,27 +520,58 @@ def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
         raise HostError(translatable("A cluster can have at most {count} brokers, including removed ones.").format(count=NODES_MAX))
     ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
     own = _broker_listeners(listeners, place, None, ports, is_added=True)
-    added = NodePlan(place + 1, frozenset({BROKER}), tuple(own), has_joined=True, rack=racks[place % len(racks)] or None if racks else None)
+    rack = racks[place % len(racks)] or None if racks else None
+    added = NodePlan(place + 1, frozenset({BROKER}), tuple(own), has_joined=True, rack=rack, mode=cluster.mode_of_new_brokers)
     remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
     return replace(cluster, nodes=(*cluster.nodes, added))
 
 
 def without_node(data_dir: Path, cluster: ClusterPlan, node_id: int) -> ClusterPlan:
     """Remove a node from the plan, and mark it as removed in ``cluster.json``."""
-    known = remembered_plan(data_dir) or cluster
-    left = tuple(replace(node, has_left=True) if node.node_id == node_id else node for node in known.nodes)
-    remember_plan(data_dir, replace(known, nodes=left))
-    return replace(cluster, nodes=tuple(node for node in cluster.nodes if node.node_id != node_id))
+    return with_changed_nodes(data_dir, cluster, {node_id}, lambda node: replace(node, has_left=True))
 
 
 def with_rack(data_dir: Path, cluster: ClusterPlan, node_id: int, rack: str | None) -> ClusterPlan:
     """Change the rack of a broker in the plan and in ``cluster.json``."""
+    return with_changed_nodes(data_dir, cluster, {node_id}, lambda node: replace(node, rack=rack))
 
-    def moved(plan: ClusterPlan) -> ClusterPlan:
-        return replace(plan, nodes=tuple(replace(node, rack=rack) if node.node_id == node_id else node for node in plan.nodes))
 
-    remember_plan(data_dir, moved(remembered_plan(data_dir) or cluster))
-    return moved(cluster)
+def with_changed_nodes(data_dir: Path, cluster: ClusterPlan, ids: Collection[int], change: Callable[[NodePlan], NodePlan]) -> ClusterPlan:
+    """Change some nodes in the plan and in ``cluster.json``."""
+    return replanned(
+        data_dir, cluster, lambda plan: replace(plan, nodes=tuple(change(node) if node.node_id in ids else node for node in plan.nodes))
+    )
+
+
+def replanned(data_dir: Path, cluster: ClusterPlan, change: Callable[[ClusterPlan], ClusterPlan]) -> ClusterPlan:
+    """Change ``cluster.json`` in one write, and return the plan with the same change. Only the file keeps nodes that have left."""
+    remember_plan(data_dir, change(remembered_plan(data_dir) or cluster))
+    changed = change(cluster)
+    return replace(changed, nodes=tuple(node for node in changed.nodes if not node.has_left))
+
+
+def _check_same_ensemble(data_dir: Path, known: ClusterPlan, asked: int) -> None:
+    """A cluster that was migrated starts with and without the option, so that the command line that made it goes on working."""
+    found = sum(not node.has_left for node in known.zookeepers)
+    if found == asked or (known.zookeepers and not found):
+        return
+    if not found:
+        text = translatable(
+            "The data folder {path} holds a KRaft cluster, and no migration leads from KRaft to ZooKeeper: "
+            "start it without --zookeeper, or choose another folder."
+        )
+    elif not asked:
+        text = translatable(
+            "The data folder {path} holds a cluster on ZooKeeper: start it with --zookeeper {found}, or choose another folder. "
+            "While it runs, the command migrate_to_kraft (the order migrate-to-kraft) moves it to KRaft."
+        )
+    else:
+        # New servers could form a majority without any that has the data.
+        text = translatable(
+            "The data folder {path} holds an ensemble of {found}, not {asked}. "
+            "A start cannot change it: start with --zookeeper {found}, or choose another folder."
+        )
+    raise HostError(text.format(path=data_dir, found=found, asked=asked))
 
 
 def _check_same_quorum(data_dir: Path, known: ClusterPlan, voters: Collection[int], roles: dict[int, frozenset[str]]) -> None:
@@ -527,23 +653,25 @@ def _flaw(error: Exception) -> str:
 
 
 def _parse(data: Any) -> ClusterPlan:
-    if isinstance(data["version"], int) and data["version"] > FILE_VERSION:
+    if isinstance(data["version"], int) and data["version"] > ZOOKEEPER_FILE_VERSION:
         raise HostError(
             translatable(
                 "The cluster in this folder was made by a newer KafkaLab: its format is {found}, and this version knows "
                 "{known}. Update KafkaLab or choose another folder."
-            ).format(found=data["version"], known=FILE_VERSION)
+            ).format(found=data["version"], known=ZOOKEEPER_FILE_VERSION)
         )
-    if data["version"] != FILE_VERSION:
-        raise ValueError(f"version is {data['version']!r}, known is {FILE_VERSION}")
+    if data["version"] not in (FILE_VERSION, ZOOKEEPER_FILE_VERSION):
+        raise ValueError(f"version is {data['version']!r}, known are {FILE_VERSION} and {ZOOKEEPER_FILE_VERSION}")
     nodes = []
     for key, value in data["nodes"].items():
         names = frozenset(value["roles"])
-        if not names or names - {BROKER, CONTROLLER}:
+        if not names or (names - {BROKER, CONTROLLER} and names != {ZOOKEEPER}):
             raise ValueError(f"roles of node {key} are {sorted(names)!r}")
         broker_port = _port(value["broker_port"]) if BROKER in names else None
         controller_port = _port(value["controller_port"]) if CONTROLLER in names else None
         listeners = tuple(_listener(one) for one in value.get("listeners", ())) or _usual_listeners(broker_port, controller_port)
+        if ZOOKEEPER in names and [one.name for one in listeners] != [ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER]:
+            raise ValueError(f"node {key} lacks the listeners of a ZooKeeper server")
         nodes.append(
             NodePlan(
                 int(key),
@@ -553,11 +681,14 @@ def _parse(data: Any) -> ClusterPlan:
                 has_left=bool(value.get("has_left", False)),
                 is_folder_itself=value.get("directory") == THIS_DIRECTORY,
                 rack=None if value.get("rack") is None else str(value["rack"]),
+                mode=MetadataMode(value.get("mode", MetadataMode.KRAFT)),
             )
         )
     found = ClusterPlan(str(data["cluster_id"]), tuple(sorted(nodes, key=lambda node: node.node_id)))
     if not found.nodes:
         raise ValueError("there are no nodes")
+    if not found.zookeepers and any(node.mode is not MetadataMode.KRAFT for node in found.nodes):
+        raise ValueError("nodes use ZooKeeper, and there is no ensemble")
     if not found.is_left_by_kafka and not _CLUSTER_ID.fullmatch(found.cluster_id):
         raise ValueError(f"{found.cluster_id!r} is not a cluster id")
     return found
@@ -604,8 +735,11 @@ def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
             entry["directory"] = THIS_DIRECTORY
         if node.rack is not None:
             entry["rack"] = node.rack
+        if node.mode is not MetadataMode.KRAFT:
+            entry["mode"] = node.mode
         nodes[str(node.node_id)] = entry
-    data = {"version": FILE_VERSION, "cluster_id": cluster.cluster_id, "host": LOOPBACK, "nodes": nodes}
+    version = ZOOKEEPER_FILE_VERSION if cluster.zookeepers else FILE_VERSION
+    data = {"version": version, "cluster_id": cluster.cluster_id, "host": LOOPBACK, "nodes": nodes}
     temporary = path.with_name(f".kafkalab-{path.name}.tmp")
     with temporary.open("w", encoding="utf-8") as file:
         json.dump(data, file, indent=2)

@@ -46,6 +46,8 @@ def warning_of_reach(cluster: ClusterPlan, protocols: Mapping[str, str] = Mappin
     quorum = [node.controller_listener for node in cluster.controllers if node.controller_listener is not None]
     if quorum and _is_wide(quorum[0].host) and protocols.get(quorum[0].name, PLAINTEXT) == PLAINTEXT:
         said.append("controllers listen there too" if said else f"controllers listen on {quorum[0].host}")
+    if cluster.zookeepers and _is_wide(host := cluster.zookeepers[0].listeners[0].host):
+        said.append(f"ZooKeeper listens on {'all addresses of this machine' if is_wildcard(host) else host}")
     return f"Other machines can connect, without password or encryption: {'; '.join(said)}." if said else ""
 
 

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import Path
 from typing import Final
 
+from kafkalab.engine.cluster.plan.ensemble import SERVER_DEFAULTS, SERVER_KEYS
 from kafkalab.engine.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
 from kafkalab.engine.common.config import (
     BrokerConfig,
@@ -59,8 +60,13 @@ def lab_defaults(brokers: int) -> dict[str, str]:
     }
 
 
-def node_settings(config: Mapping[str, str], brokers: int) -> dict[str, str]:
-    """The settings of every node: those of the user over the lab's defaults. Variables are filled in, so the result is never stored.
+def ensemble_settings(config: Mapping[str, str]) -> dict[str, str]:
+    """The settings of every ZooKeeper server: those of the user over the lab's defaults."""
+    return {**SERVER_DEFAULTS, **{key: value for key, value in fill_variables(config).items() if key in SERVER_KEYS}}
+
+
+def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool = False) -> dict[str, str]:
+    """The settings of every broker and controller: the user's over the lab's. Variables are filled in, so the result is never stored.
 
     :raises ConfigError: when a key is unknown or reserved for the host, or a value is not allowed or asks for security that
         KafkaLab does not provide.
@@ -69,7 +75,8 @@ def node_settings(config: Mapping[str, str], brokers: int) -> dict[str, str]:
         raise ConfigError(key, config[key], f"{key} cannot be set: KafkaLab gives each node its own")
     config = fill_variables(config)
     # Listeners are planned for all nodes together, and each node gets its own.
-    settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in LISTENER_KEYS}}
+    elsewhere = LISTENER_KEYS | SERVER_KEYS if on_zookeeper else LISTENER_KEYS
+    settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in elsewhere}}
     BrokerConfig(settings)
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)
     return settings

@@ -21,3 +21,4 @@ class HostFacts:
     node_ids: tuple[int, ...]
     broker_ids: tuple[int, ...]
     controller_ids: tuple[int, ...]
+    zookeeper_connect: str = ""

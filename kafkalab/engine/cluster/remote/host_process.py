@@ -129,6 +129,7 @@ class HostProcess:
             node_ids=host.node_ids,
             broker_ids=host.broker_ids,
             controller_ids=host.controller_ids,
+            zookeeper_connect=host.zookeeper_connect,
         )
         self._link.send("facts", facts)
 

@@ -42,6 +42,7 @@ from kafkalab.engine.telemetry.levels import (
 )
 from kafkalab.engine.telemetry.outlines import OutlineKey
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
+from kafkalab.engine.telemetry.zookeeper import OfZooKeeperNode
 
 if TYPE_CHECKING:
     from kafkalab.engine.cluster.command import Call
@@ -66,6 +67,7 @@ _OF_ONE_LIFE: Final = (
     | RulesKey
     | HeldKey
     | FindingsKey
+    | OfZooKeeperNode
 )
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
@@ -106,7 +108,9 @@ class RemoteClusterHost(ForwardedCommands):
         self._child.listen(self._take, self._ended)
         try:
             self._ask("open", options)
-            self._known_nodes = tuple(roles_of_nodes(options.brokers, options.controllers, combined=options.combined))
+            self._known_nodes = tuple(
+                roles_of_nodes(options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper)
+            )
         except BaseException:
             self._closing.set()
             self._child.close()
@@ -227,6 +231,11 @@ class RemoteClusterHost(ForwardedCommands):
     def controller_ids(self) -> tuple[int, ...]:
         """The ids of the controllers."""
         return self._facts.controller_ids if self._facts is not None else ()
+
+    @property
+    def zookeeper_connect(self) -> str:
+        """The addresses of all ZooKeeper nodes; empty for a KRaft cluster, and before the start."""
+        return self._facts.zookeeper_connect if self._facts is not None else ""
 
     def describe(self) -> ClusterSnapshot:
         """A snapshot of the cluster."""

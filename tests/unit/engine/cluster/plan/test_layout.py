@@ -214,8 +214,8 @@ def test_controllers_keep_their_ports_whatever_settings_say_later(tmp_path: Path
 
 
 def test_a_folder_of_a_newer_version_is_refused_with_a_way_out(tmp_path: Path) -> None:
-    (tmp_path / "cluster.json").write_text('{"version": 2}')
-    with pytest.raises(HostError, match=r"by a newer KafkaLab: its format is 2, .* Update KafkaLab or choose another folder"):
+    (tmp_path / "cluster.json").write_text('{"version": 3}')
+    with pytest.raises(HostError, match=r"by a newer KafkaLab: its format is 3, .* Update KafkaLab or choose another folder"):
         planned(tmp_path)
 
 
