@@ -42,11 +42,13 @@ class ControllerRegistrar:
         clock: Clock,
         channel: ControllerSender,
         protocol: SecurityProtocol = SecurityProtocol.PLAINTEXT,
+        is_migrating: bool = False,
     ) -> None:
         self._node_id = node_id
         self._incarnation_id = incarnation_id
         self._listeners = listeners
         self._protocol = protocol
+        self._is_migrating = is_migrating
         self._channel = channel
         self._is_registered = False
         self._is_under_way = False
@@ -70,7 +72,7 @@ class ControllerRegistrar:
         body: ControllerRegistrationRequest.Body = {
             "controller_id": self._node_id,
             "incarnation_id": self._incarnation_id,
-            "zk_migration_ready": False,
+            "zk_migration_ready": self._is_migrating,
             "listeners": [
                 {"name": name, "host": host, "port": port, "security_protocol": self._protocol}
                 for name, (host, port) in self._listeners.items()

@@ -1,7 +1,8 @@
 """The first records that a controller writes when it becomes active.
 
 In an empty log these are the cluster's feature levels, in one metadata transaction, so that no node sees only some of
-them. If the previous controller left a transaction open, it is aborted.
+them. If the previous controller left a transaction open, it is aborted. A controller that runs without the migration flag
+ends a migration from ZooKeeper.
 """
 
 from __future__ import annotations
@@ -15,12 +16,15 @@ from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataImage
 from kafkalab.engine.protocol.metadata_records import (
     CONFIG_BROKER,
+    IN_MIGRATION,
+    POST_MIGRATION,
     AbortTransactionRecord,
     BeginTransactionRecord,
     ConfigRecord,
     EndTransactionRecord,
     FeatureLevelRecord,
     MetadataRecord,
+    ZkMigrationStateRecord,
 )
 
 TRANSACTIONS_SINCE: Final = 13
@@ -37,11 +41,14 @@ def feature_records(levels: Mapping[str, int] = FINALIZED_AT_FIRST) -> list[Meta
 
 
 def activation_records(
-    image: MetadataImage, config: BrokerConfig, *, bootstrap: Sequence[MetadataRecord], in_transaction: bool
+    image: MetadataImage, config: BrokerConfig, *, bootstrap: Sequence[MetadataRecord], in_transaction: bool, is_migrating: bool = False
 ) -> list[MetadataRecord]:
     """The records that must be written before any others; none if the log is initialized and has no open transaction."""
     records: list[MetadataRecord] = [AbortTransactionRecord(reason="Controller failover")] if in_transaction else []
     if METADATA_VERSION_FEATURE in image.features:
+        has_zk_brokers = any(broker.is_migrating_zk_broker for broker in image.brokers.values())
+        if image.zk_migration_state == IN_MIGRATION and not is_migrating and not has_zk_brokers:
+            records.append(ZkMigrationStateRecord(zk_migration_state=POST_MIGRATION))
         return records
     level = next(
         (one.feature_level for one in bootstrap if isinstance(one, FeatureLevelRecord) and one.name == METADATA_VERSION_FEATURE), 0

@@ -12,7 +12,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from kafkalab.engine.common.config import BrokerConfig, warning_of
 from kafkalab.engine.common.errors import ApiError, Errors
@@ -29,7 +29,7 @@ from kafkalab.engine.controller.queue import MetadataWriter, OperationQueue
 from kafkalab.engine.controller.sessions import BrokerSessions
 from kafkalab.engine.controller.telemetry import ControllerTelemetry
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
-from kafkalab.engine.protocol.metadata_records import ConfigRecord, MetadataRecord
+from kafkalab.engine.protocol.metadata_records import IN_MIGRATION, POST_MIGRATION, ConfigRecord, MetadataRecord
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
@@ -37,6 +37,10 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterConfigsRequest, AlterConfigsResponse, IncrementalAlterConfigsRequest
 
 log = logging.getLogger(__name__)
+
+COPY_METADATA: Final = "copy the metadata from ZooKeeper"
+_BEFORE_THE_COPY: Final = frozenset({"BrokerRegistration", "BrokerHeartbeat", "ControllerRegistration", COPY_METADATA})
+"""The operations that are accepted while the metadata is still in ZooKeeper alone."""
 
 
 class ControllerRaft(MetadataWriter, Protocol):
@@ -75,10 +79,12 @@ class QuorumController:
         bootstrap: Sequence[MetadataRecord] | None = None,
         in_transaction: Callable[[], bool] = lambda: False,
         file_names: FileNames = ANY_FILE_NAME,
+        is_migrating: bool = False,
     ) -> None:
         """``bootstrap`` contains the first records of an empty log; by default the feature levels of a new cluster.
 
         ``in_transaction`` returns whether the log has an open metadata transaction.
+        ``is_migrating`` is Kafka's ``zookeeper.metadata.migration.enable``.
         """
         self.node_id = node_id
         self.cluster_id = cluster_id
@@ -86,6 +92,8 @@ class QuorumController:
         self.config = config
         self.rng = rng
         self.file_names = file_names
+        self.is_migrating = is_migrating
+        self._is_reporting = False
         self._clock = clock
         self.raft = raft
         self._bootstrap = feature_records() if bootstrap is None else bootstrap
@@ -109,6 +117,11 @@ class QuorumController:
         return self.epoch >= 0
 
     @property
+    def awaits_metadata(self) -> bool:
+        """Whether the metadata has yet to be copied from ZooKeeper. Until then a broker is the cluster's controller."""
+        return self.is_migrating and self.image.zk_migration_state not in (IN_MIGRATION, POST_MIGRATION)
+
+    @property
     def queue_length(self) -> int:
         """The number of operations that are waiting or in progress."""
         return len(self._queue)
@@ -124,9 +137,15 @@ class QuorumController:
         for broker in self.image.brokers.values():
             if not broker.fenced:
                 self.sessions.touch(broker.broker_id, broker.broker_epoch)
-        self._telemetry.take_over(self.image)
+        self._is_reporting = False
+        self._maybe_begin_reporting()
         self._submit_internal("activation", self._plan_activation)
         self._periodic.start()
+
+    def _maybe_begin_reporting(self) -> None:
+        if not self.awaits_metadata:
+            self._is_reporting = True
+            self._telemetry.take_over(self.image)
 
     def resigned(self) -> None:
         """This node is no longer the leader."""
@@ -173,8 +192,10 @@ class QuorumController:
     # --- operations of the controller itself -----------------------------------------------------
 
     def _plan_activation(self) -> Plan:
-        in_transaction = self._in_transaction()
-        return Plan(records=activation_records(self.image, self.config, bootstrap=self._bootstrap, in_transaction=in_transaction))
+        records = activation_records(
+            self.image, self.config, bootstrap=self._bootstrap, in_transaction=self._in_transaction(), is_migrating=self.is_migrating
+        )
+        return Plan(records=records)
 
     def _session_expired(self, broker_id: int, broker_epoch: int) -> None:
         self._submit_internal(f"fence broker {broker_id}", lambda: self._fence_silent(broker_id, broker_epoch))
@@ -208,6 +229,9 @@ class QuorumController:
         if not self.is_active:
             refuse(self._not_controller())
             return
+        if self.awaits_metadata and name not in _BEFORE_THE_COPY:
+            refuse(ApiError(Errors.NOT_CONTROLLER, "The controller is in pre-migration mode."))
+            return
         deadline_ms = None if timeout_ms is None else self._clock.now_ms() + max(0.0, timeout_ms)
         self._queue.add(QueuedOperation(name=name, plan=plan, respond=respond, refuse=refuse, deadline_ms=deadline_ms))
 
@@ -223,7 +247,10 @@ class QuorumController:
             self._telemetry.watch(delta)
             return
         decided = self._queue.decided or Plan()
-        self._telemetry.tell(delta, image, decided)
+        if self._is_reporting:
+            self._telemetry.tell(delta, image, decided)
+        else:
+            self._maybe_begin_reporting()
         for owner, names in ineffective_settings(decided.records):
             log.warning("%s: %s", owner, warning_of(names))
         for broker_id, old in delta.changed_brokers.items():

@@ -34,6 +34,7 @@ from kafkalab.engine.protocol.metadata_records import (
     CONFIG_GROUP,
     CONFIG_TOPIC,
     NO_LEADER,
+    NO_MIGRATION,
     AccessControlEntryRecord,
     BrokerRegistrationChangeRecord,
     ClearElrRecord,
@@ -57,6 +58,7 @@ from kafkalab.engine.protocol.metadata_records import (
     UnregisterBrokerRecord,
     UnregisterControllerRecord,
     UserScramCredentialRecord,
+    ZkMigrationStateRecord,
 )
 
 __all__ = [
@@ -101,6 +103,7 @@ class MetadataImage:
         self.scram_credentials: dict[ScramKey, UserScramCredentialRecord] = {}
         self.delegation_tokens: dict[str, DelegationTokenRecord] = {}
         self.next_producer_id = 0
+        self.zk_migration_state = NO_MIGRATION
         self.revision = 0
         """Increases with each change of the content. The offset also increases with no-op records."""
         self.offset = -1
@@ -134,6 +137,7 @@ class MetadataImage:
             RemoveUserScramCredentialRecord: self._replay_remove_scram_credential,
             DelegationTokenRecord: self._replay_token,
             RemoveDelegationTokenRecord: self._replay_remove_token,
+            ZkMigrationStateRecord: self._replay_migration_state,
         }
 
     # --- queries -------------------------------------------------------------------------------
@@ -205,7 +209,7 @@ class MetadataImage:
     def replay(self, record: MetadataRecord, delta: MetadataDelta | None = None, *, offset: int = -1) -> None:
         """Apply one committed record, and add its changes to the delta.
 
-        Records without metadata of the cluster (no-op records, migration state) are ignored.
+        Records without metadata of the cluster (no-op records) are ignored.
         """
         handler = self._handlers.get(type(record))
         if handler is not None:
@@ -239,6 +243,7 @@ class MetadataImage:
                 cordoned_log_dirs=record.cordoned_log_dirs,
                 features=MappingProxyType({f.name: (f.min_supported_version, f.max_supported_version) for f in record.features}),
                 security_protocols=MappingProxyType({point.name: point.security_protocol for point in record.end_points}),
+                is_migrating_zk_broker=record.is_migrating_zk_broker,
             ),
             delta,
         )
@@ -427,6 +432,9 @@ class MetadataImage:
         delta.changed_tokens.add(record.token_id)
         self.delegation_tokens.pop(record.token_id, None)
 
+    def _replay_migration_state(self, record: ZkMigrationStateRecord, delta: MetadataDelta, offset: int) -> None:
+        self.zk_migration_state = record.zk_migration_state
+
     # --- copies --------------------------------------------------------------------------------
 
     def copy(self) -> MetadataImage:
@@ -447,7 +455,7 @@ class MetadataImage:
         copied.acls = dict(self.acls)
         copied.scram_credentials = dict(self.scram_credentials)
         copied.delegation_tokens = dict(self.delegation_tokens)
-        copied.next_producer_id = self.next_producer_id
+        copied.next_producer_id, copied.zk_migration_state = self.next_producer_id, self.zk_migration_state
         copied.offset, copied.epoch, copied.timestamp_ms = self.offset, self.epoch, self.timestamp_ms
         copied._broker_records = dict(self._broker_records)
         copied._replicas_of = {broker_id: set(replicas) for broker_id, replicas in self._replicas_of.items()}
@@ -507,7 +515,7 @@ class MetadataImage:
         self.configs, self.features = other.configs, other.features
         self.client_quotas, self.acls = other.client_quotas, other.acls
         self.scram_credentials, self.delegation_tokens = other.scram_credentials, other.delegation_tokens
-        self.next_producer_id = other.next_producer_id
+        self.next_producer_id, self.zk_migration_state = other.next_producer_id, other.zk_migration_state
         self.offset, self.epoch, self.timestamp_ms = other.offset, other.epoch, other.timestamp_ms
 
     def _drop_topic(self, topic: TopicImage) -> None:

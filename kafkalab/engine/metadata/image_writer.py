@@ -19,6 +19,7 @@ from kafkalab.engine.metadata.image import (
     TopicImage,
 )
 from kafkalab.engine.protocol.metadata_records import (
+    NO_MIGRATION,
     BrokerEndpoint,
     ClientQuotaRecord,
     ConfigRecord,
@@ -31,6 +32,7 @@ from kafkalab.engine.protocol.metadata_records import (
     RegisterBrokerRecord,
     RegisterControllerRecord,
     TopicRecord,
+    ZkMigrationStateRecord,
 )
 
 NO_BROKER: Final = -1
@@ -41,6 +43,8 @@ more."""
 def image_records(image: MetadataImage) -> Iterator[MetadataRecord]:
     """All records of an image. It must not change while they are generated."""
     yield from _feature_records(image.features)
+    if image.zk_migration_state != NO_MIGRATION:
+        yield ZkMigrationStateRecord(zk_migration_state=image.zk_migration_state)
     for _, broker in sorted(image.brokers.items()):
         yield _broker_record(broker)
     for _, controller in sorted(image.controllers.items()):
@@ -89,6 +93,7 @@ def _ranges(features: Mapping[str, tuple[int, int]]) -> tuple[FeatureRange, ...]
 def _broker_record(broker: BrokerRegistration) -> MetadataRecord:
     return RegisterBrokerRecord(
         broker_id=broker.broker_id,
+        is_migrating_zk_broker=broker.is_migrating_zk_broker,
         incarnation_id=broker.incarnation_id,
         broker_epoch=broker.broker_epoch,
         end_points=_end_points(broker.listeners, broker.security_protocols),

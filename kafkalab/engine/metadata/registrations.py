@@ -53,6 +53,8 @@ class BrokerRegistration(ByFields):
     """(lowest, highest) supported level by feature."""
     security_protocols: Mapping[str, int] = field(default_factory=dict)
     """Security protocol id by listener name."""
+    is_migrating_zk_broker: bool = False
+    """The broker still runs in ZooKeeper mode: it does not read the metadata log, and the controller pushes to it (KIP-866)."""
 
     @property
     def is_active(self) -> bool:

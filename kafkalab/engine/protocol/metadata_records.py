@@ -43,6 +43,12 @@ CONFIG_BROKER: Final = 4
 CONFIG_CLIENT_METRICS: Final = 16
 CONFIG_GROUP: Final = 32
 
+NO_MIGRATION: Final = 0
+IN_MIGRATION: Final = 1
+"""The metadata was copied from ZooKeeper, and changes are written to both (KIP-866)."""
+PRE_MIGRATION: Final = 2
+POST_MIGRATION: Final = 3
+
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class BrokerEndpoint(ByFields):
@@ -298,7 +304,7 @@ class NoOpRecord(MetadataRecord):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ZkMigrationStateRecord(MetadataRecord):
-    """The state of a migration from ZooKeeper; always 0 since Kafka 4.0."""
+    """The state of a migration from ZooKeeper (KIP-866)."""
 
     KEY = 21
     zk_migration_state: int = _f("int8")

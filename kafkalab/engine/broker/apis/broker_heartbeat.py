@@ -80,7 +80,9 @@ def _cordon(controller: QuorumController, broker: BrokerRegistration, directorie
 def _answer(
     controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, request: BrokerHeartbeatRequest
 ) -> Plan[BrokerHeartbeatResponse.Body]:
-    is_caught_up = request.current_metadata_offset >= controller.image.broker_record_offset(broker.broker_id)
+    # A broker in ZooKeeper mode has no metadata offset. It asks to stay fenced until the state was pushed to it.
+    registered_at = controller.image.broker_record_offset(broker.broker_id)
+    is_caught_up = broker.is_migrating_zk_broker or request.current_metadata_offset >= registered_at
     if broker.fenced:
         return _heartbeat_of_fenced(controller, broker, request, is_caught_up)
     is_leaving = broker.in_controlled_shutdown or session.controlled_shutdown_offset >= 0
@@ -149,9 +151,9 @@ def _start_controlled_shutdown(
 
 
 def _all_know_new_leaders(controller: QuorumController, session: BrokerSession) -> bool:
-    """Whether every active broker has received the metadata with the new leaders of the partitions."""
+    """Whether every active broker that reads the metadata log has received the new leaders of the partitions."""
     for other in controller.image.brokers.values():
-        if other.is_active:
+        if other.is_active and not other.is_migrating_zk_broker:
             their = controller.sessions.get(other.broker_id)
             if their is None or their.metadata_offset < session.controlled_shutdown_offset:
                 return False

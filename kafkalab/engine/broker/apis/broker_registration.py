@@ -1,9 +1,10 @@
 """BrokerRegistration, versions 0 to 4: a broker joins the cluster.
 
-v1 adds the migration from ZooKeeper, which is refused here, v2 the log directories (KIP-858), v3 the epoch of the
+v1 adds the migration from ZooKeeper (KIP-866), v2 the log directories (KIP-858), v3 the epoch of the
 broker's registration before (KIP-966); v4 allows feature ranges that start at 0 (KAFKA-17011).
 
-From metadata version 3.7-IV2 on, a registration without log directories is refused.
+From metadata version 3.7-IV2 on, a registration without log directories is refused, unless the broker is still in
+ZooKeeper mode.
 """
 
 from __future__ import annotations
@@ -63,9 +64,12 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
             "Another broker is registered with that broker id. If the broker was recently restarted "
             "this should self-resolve once the heartbeat manager expires the broker's session.",
         )
-    if getattr(request, "is_migrating_zk_broker", False):
+    is_zk_broker = getattr(request, "is_migrating_zk_broker", False)
+    if is_zk_broker and not controller.is_migrating:
         raise ApiError(Errors.BROKER_ID_NOT_REGISTERED, "Controller does not support registering ZK brokers.")
-    directories = _checked_directories(controller, broker_id, request.log_dirs)
+    if not is_zk_broker and controller.awaits_metadata:
+        raise ApiError(Errors.BROKER_ID_NOT_REGISTERED, "Controller is in pre-migration mode and cannot register KRaft brokers yet.")
+    directories = () if is_zk_broker else _checked_directories(controller, broker_id, request.log_dirs)
     features = _checked_features(controller, request.features)
 
     records: list[MetadataRecord] = []
@@ -76,6 +80,7 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
     records.append(
         RegisterBrokerRecord(
             broker_id=broker_id,
+            is_migrating_zk_broker=is_zk_broker,
             incarnation_id=request.incarnation_id,
             broker_epoch=broker_epoch,
             end_points=tuple(

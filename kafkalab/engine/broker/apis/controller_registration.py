@@ -35,6 +35,7 @@ def _plan(controller: QuorumController, request: ControllerRegistrationRequest) 
     record = RegisterControllerRecord(
         controller_id=request.controller_id,
         incarnation_id=request.incarnation_id,
+        zk_migration_ready=request.zk_migration_ready,
         end_points=tuple(
             BrokerEndpoint(name=listener.name, host=listener.host, port=listener.port, security_protocol=listener.security_protocol)
             for listener in request.listeners

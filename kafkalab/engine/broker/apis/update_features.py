@@ -33,7 +33,14 @@ from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
 from kafkalab.engine.controller.operation import Plan
-from kafkalab.engine.protocol.metadata_records import CONFIG_BROKER, ConfigRecord, FeatureLevelRecord, MetadataRecord, NoOpRecord
+from kafkalab.engine.protocol.metadata_records import (
+    CONFIG_BROKER,
+    IN_MIGRATION,
+    ConfigRecord,
+    FeatureLevelRecord,
+    MetadataRecord,
+    NoOpRecord,
+)
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import UpdateFeaturesRequest, UpdateFeaturesResponse
@@ -98,6 +105,9 @@ def _plan(version: int, controller: QuorumController, request: UpdateFeaturesReq
 def _check(controller: QuorumController, name: str, level: int, upgrade_type: UpgradeType) -> None:
     if upgrade_type is UpgradeType.UNKNOWN:
         raise _invalid(name, level, "The controller does not support the given upgrade type.")
+    if controller.image.zk_migration_state == IN_MIGRATION:
+        # ZooKeeper has no place for what later levels add, so the migration could not be rolled back.
+        raise _invalid(name, level, "Unable to modify features while a ZK migration is in progress.")
     present = controller.raft.kraft_version if name == KRAFT_VERSION_FEATURE else controller.image.features.get(name, 0)
     if level < 0:
         raise _invalid(name, level, "A feature version cannot be less than 0.")
