@@ -14,6 +14,7 @@ from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.findings import FindingsLevel
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
+from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationDriverLevel, MigrationKey, MigrationLevel
 from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
@@ -184,6 +185,8 @@ LevelKey = (
     | RefusalsKey
     | LedgerKey
     | LedgerEntriesKey
+    | MigrationKey
+    | MigrationDriverKey
     | zk.EnsembleKey
     | zk.ZkClientsKey
     | zk.ZkSessionsKey
@@ -531,6 +534,8 @@ Level = (
     | RefusalsLevel
     | LedgerLevel
     | LedgerEntriesLevel
+    | MigrationLevel
+    | MigrationDriverLevel
     | zk.EnsembleLevel
     | zk.ZkClientsLevel
     | zk.ZkSessionsLevel
