@@ -19,7 +19,7 @@ from PySide6.QtWidgets import QApplication
 from kafkalab.app.hosts import DeferredReader, RestartableHost
 from kafkalab.app.places import folder_of
 from kafkalab.app.session import Session
-from kafkalab.engine.cluster.errors import DataDirInUse, HostError, PortInUse
+from kafkalab.engine.cluster.errors import DataDirInUse, HostError, PortInUse, ZooKeeperPortInUse
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan, roles_in_folder, roles_of_nodes
 from kafkalab.engine.cluster.processes.child_process import ChildProcess
@@ -118,7 +118,10 @@ class DesktopApp(Session):
             return
         # Offer a way to continue beside the error.
         error = self.host.failure
-        if isinstance(error, PortInUse) and error.proposed_port is not None:
+        if isinstance(error, ZooKeeperPortInUse):
+            self.host.options = replace(self.host.options, zookeeper_port=error.proposed_zookeeper_port)
+            self._start_again.setText(tr("Start ZooKeeper on other ports"))
+        elif isinstance(error, PortInUse) and error.proposed_port is not None:
             self.host.options = replace(self.host.options, port=error.proposed_port)
             self._start_again.setText(tr("Start on port {port}").format(port=error.proposed_port))
         elif isinstance(error, DataDirInUse):

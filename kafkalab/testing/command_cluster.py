@@ -40,6 +40,8 @@ class CommandCluster:
         :raises OSError: when it cannot be started.
         """
         words = [word.replace(BOOTSTRAP, self.host.bootstrap_servers) for word in command]
+        if self.host.zookeeper_connect:
+            words = [word.replace("{zookeeper}", self.host.zookeeper_connect) for word in words]
         tree = ProcessTree(words, {**os.environ, **variables_of(self.host, templates)}, output)
         self._reaper.call("watch", target=tree.target)
         return tree

@@ -30,7 +30,10 @@ def variables_of(cluster: LocalCluster, templates: Mapping[str, str]) -> dict[st
     """The variables for a running cluster. Braces around other words stay, so a template may be JSON."""
     host, _, port = cluster.bootstrap_servers.split(",")[0].rpartition(":")
     variables = cluster.client_environment()
+    if cluster.zookeeper_connect:
+        variables["KAFKA_ZOOKEEPER_CONNECT"] = cluster.zookeeper_connect
     values = {"bootstrap": cluster.bootstrap_servers, "host": host, "port": port, "cluster_id": cluster.cluster_id, **variables}
+    values |= {"zookeeper": cluster.zookeeper_connect} if cluster.zookeeper_connect else {}
     for name, template in templates.items():
         variables[name] = re.sub(r"\{(\w+)\}", lambda found: values.get(found[1], found[0]), template)
     return variables

@@ -23,6 +23,7 @@ _running: Final[dict[str, Lab]] = {}
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     parser.addini("kafkalab_brokers", "KafkaLab: how many brokers (1)", default="1")
     parser.addini("kafkalab_controllers", "KafkaLab: how many controllers (1)", default="1")
+    parser.addini("kafkalab_zookeeper", "KafkaLab: 1, 3 or 5 ZooKeeper nodes instead of controllers", default="0")
     parser.addini("kafkalab_config", "KafkaLab: broker settings, one KEY=VALUE a line", type="linelist")
     parser.addini("kafkalab_topics", "KafkaLab: topics that every test finds, as NAME[:PARTITIONS[:REPLICAS]]", type="args")
     parser.addini("kafkalab_env", "KafkaLab: environment variables that get the bootstrap servers, as NAME[=TEMPLATE]", type="linelist")
@@ -61,7 +62,8 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
                 raise ValueError("The marker takes keyword arguments only, such as @pytest.mark.kafkalab(brokers=3).")
             options |= {**marker.kwargs, "config": {**options["config"], **(marker.kwargs.get("config") or {})}}
         # A reset would delete the records in a given folder, and an idle cluster would keep a given port from other tests.
-        is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or options.get("data_dir") or options.get("port")
+        # No reset undoes what a test's clients have done in ZooKeeper.
+        is_fresh = options.pop("fresh", request.config.getini("kafkalab_fresh")) or any(map(options.get, ("data_dir", "port", "zookeeper")))
         lab = start_lab(options, is_recorded=_is_recorded(request.config)) if is_fresh else _kafkalab_pool.take(options)
     if options.get("data_dir") is not None:
         request.addfinalizer(lab.close)
@@ -141,8 +143,8 @@ def _is_recorded(config: pytest.Config) -> bool:
 def _ini_options(config: pytest.Config) -> dict[str, Any]:
     from kafkalab.engine.common.config import parse_key_value
 
-    options = {name: config.getini(f"kafkalab_{name}") for name in ("brokers", "controllers", "topics", "isolation")}
-    for name in ("brokers", "controllers"):
+    options = {name: config.getini(f"kafkalab_{name}") for name in ("brokers", "controllers", "zookeeper", "topics", "isolation")}
+    for name in ("brokers", "controllers", "zookeeper"):
         if not str(options[name]).isdecimal():
             raise ValueError(f"kafkalab_{name} is {options[name]!r}; it must be a number.")
         options[name] = int(options[name])

@@ -52,7 +52,8 @@ class ReusableLab(Lab):
             for topic in topics:
                 self.create_topic(*topic)
             self._first_runners = self._runners()
-            self._baseline = self._settle()
+            if not self.zookeeper_ids:
+                self._baseline = self._settle()
             self._capture_bytes = self.hub.requests.capacity_bytes
         except BaseException:
             self.close()
@@ -60,7 +61,7 @@ class ReusableLab(Lab):
 
     def reset(self) -> bool:
         """Return to the state after :meth:`prepare`. False if that is not possible, and the caller needs a new cluster."""
-        if self._closing.is_set() or self._has_faults():
+        if self._closing.is_set() or self._options.zookeeper or self._has_faults():
             return False
         self.clear_rules()
         try:

@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.commands import CLIENT_COMMANDS, NEEDS_OWN_CLUSTER
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT, ENSEMBLE_SIZES
 from kafkalab.engine.cluster.plan.layout import BROKER, NODES_MAX, remembered_plan, roles_in_folder
 from kafkalab.engine.cluster.plan.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.saved.entry import SavedCluster
@@ -24,6 +25,8 @@ __all__ = [
     "CLIENT_COMMANDS",
     "DEFAULT_KEY",
     "DEFAULT_PORT",
+    "DEFAULT_ZOOKEEPER_PORT",
+    "ENSEMBLE_SIZES",
     "NEEDS_OWN_CLUSTER",
     "NODES_MAX",
     "PRESETS",
@@ -90,7 +93,7 @@ class Switcher(QObject):
             return Listed(entry, is_open)
         try:
             plan, of_kafka = remembered_plan(folder), is_of_kafka(folder)
-            roles = roles_in_folder(folder, options.brokers, options.controllers, combined=options.combined)
+            roles = roles_in_folder(folder, options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper)
             return Listed(
                 entry,
                 is_open,

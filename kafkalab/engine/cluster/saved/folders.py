@@ -14,6 +14,7 @@ from typing import Final
 from kafkalab.engine.cluster.data_folder.own_files import delete_node_files, paths_of_node
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.plan.ensemble import DEFAULT_ZOOKEEPER_PORT
 from kafkalab.engine.cluster.plan.layout import FILE_NAME, ClusterPlan, log_dirs_of, remember_plan, remembered_plan
 from kafkalab.engine.cluster.secure.folder import copy_security, delete_security
 from kafkalab.engine.common.ids import random_uuid, uuid_to_text
@@ -45,11 +46,14 @@ def fitted(options: ClusterOptions, folder: Path) -> ClusterOptions:
     known = remembered_plan(folder)
     if known is None or known.is_left_by_kafka:
         return replace(options, data_dir=folder)
+    servers = sum(not node.has_left for node in known.zookeepers)
     return replace(
         options,
         data_dir=folder,
         brokers=max((node.node_id for node in known.brokers if not node.has_joined), default=1),
-        controllers=sum(not node.has_joined for node in known.controllers),
+        controllers=sum(not node.has_joined for node in known.controllers) or options.controllers,
+        zookeeper=servers,
+        zookeeper_port=DEFAULT_ZOOKEEPER_PORT if servers and options.port else 0,
         combined=any(len(node.roles) > 1 for node in known.nodes),
         log_dirs=max([1, *(log_dirs_of(folder / node.directory_name) for node in known.nodes)]),
     )
@@ -69,12 +73,15 @@ def size_of(folder: Path, cluster: ClusterPlan) -> int:
 def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
     """Copy a cluster into a new folder. The copy gets a cluster id of its own, so that the nodes of the two never join.
 
+    A cluster on ZooKeeper keeps its id, which is in the ensemble's transactions and snapshots.
+
     :raises HostError: when the cluster is in use, or is not KafkaLab's.
     :raises OSError: when a file cannot be copied. The new folder is removed then.
     """
     if (cluster := _own_cluster(source)) is None:
         return
-    cluster_id = uuid_to_text(random_uuid(SystemRandom()))
+    is_on_zookeeper = any(not node.has_left for node in cluster.zookeepers)
+    cluster_id = cluster.cluster_id if is_on_zookeeper else uuid_to_text(random_uuid(SystemRandom()))
     with _locked(source):
         paths = [path for node in cluster.nodes for path in paths_of_node(source / node.directory_name)]
         _refuse_links([*(source / node.directory_name for node in cluster.nodes), *(one for path in paths for one in path.glob("*"))])

@@ -53,6 +53,11 @@ PRESETS: Final = {
         translatable("One node that is both broker and controller. The lightest cluster to develop against."),
         ClusterOptions(brokers=1, controllers=1, combined=True),
     ),
+    "zookeeper": Preset(
+        translatable("ZooKeeper"),
+        translatable("Kafka before KRaft: three ZooKeeper nodes, and a broker as controller. Short timeouts."),
+        ClusterOptions(config=_SHORT_TIMEOUTS, zookeeper=3),
+    ),
     "secure": Preset(
         translatable("Secure"),
         translatable("TLS, users and ACLs. Certificates and passwords are made for you."),

@@ -14,6 +14,8 @@ from kafkalab.ui.bridge.jobs import Job, Jobs
 from kafkalab.ui.bridge.saved_clusters import (
     DEFAULT_KEY,
     DEFAULT_PORT,
+    DEFAULT_ZOOKEEPER_PORT,
+    ENSEMBLE_SIZES,
     NODES_MAX,
     PRESETS,
     Listed,
@@ -24,7 +26,7 @@ from kafkalab.ui.bridge.saved_clusters import (
     free_name,
     why_not_name,
 )
-from kafkalab.ui.language import tr
+from kafkalab.ui.language import tr, trn
 from kafkalab.ui.theme.formats import format_bytes
 from kafkalab.ui.theme.plain_text import caption, visible_lines
 from kafkalab.ui.widgets.basic import Chooser, ElidedLabel, label, set_role
@@ -69,11 +71,16 @@ class NewClusterForm(_LibraryForm):
         self.preset.setCurrentIndex(self.preset.findData(preset))
         self.form.addRow(tr("Preset"), self.preset)
         self.brokers = self._number(tr("Brokers"), 1, NODES_MAX)
+        self.zookeeper = Chooser(tr("Metadata"))
+        self.zookeeper.addItem("KRaft", 0)
+        for size in ENSEMBLE_SIZES:
+            self.zookeeper.addItem(trn("{n} ZooKeeper node", "{n} ZooKeeper nodes", size), size)
+        self.form.addRow(tr("Metadata"), self.zookeeper)
         self.controllers = self._number(tr("Controllers"), 1, NODES_MAX)
-        self.port = self._number(tr("Port of broker 1"), 0, PORT_MAX)
-        self.port.setSpecialValueText(tr("any free port"))
+        self.zookeeper_port = self._port(tr("Port of ZooKeeper"), DEFAULT_ZOOKEEPER_PORT)
+        self.zookeeper_port.setToolTip(tr("The other ZooKeeper nodes take the next ports. 0 takes any free ports."))
+        self.port = self._port(tr("Port of broker 1"), DEFAULT_PORT)
         self.port.setToolTip(tr("The other brokers take the next ports. 0 takes any free ports."))
-        self.port.setValue(DEFAULT_PORT)
         self.kafka_version = Chooser(tr("Kafka version"))
         self.kafka_version.addItem(tr("not limited"), None)
         for release in reversed(RELEASES):
@@ -83,7 +90,9 @@ class NewClusterForm(_LibraryForm):
         self.secure = QCheckBox(tr("Secure: TLS, users and ACLs"))
         self.form.addRow("", self.secure)
         self.preset.currentIndexChanged.connect(self._take_preset)
+        self.zookeeper.currentIndexChanged.connect(self._show_mode)
         self._take_preset()
+        self._show_mode()
 
     def _number(self, title: str, low: int, high: int) -> QSpinBox:
         field = QSpinBox()
@@ -92,10 +101,22 @@ class NewClusterForm(_LibraryForm):
         self.form.addRow(title, field)
         return field
 
+    def _port(self, title: str, default: int) -> QSpinBox:
+        field = self._number(title, 0, PORT_MAX)
+        field.setSpecialValueText(tr("any free port"))
+        field.setValue(default)
+        return field
+
+    def _show_mode(self) -> None:
+        self.form.setRowVisible(self.controllers, not self.zookeeper.currentData())
+        self.form.setRowVisible(self.zookeeper_port, bool(self.zookeeper.currentData()))
+
     def _take_preset(self) -> None:
         preset = PRESETS[self.preset.currentData()]
         self.brokers.setValue(preset.options.brokers)
         self.controllers.setValue(preset.options.controllers)
+        self.zookeeper.setCurrentIndex(self.zookeeper.findData(preset.options.zookeeper))
+        self.zookeeper.setEnabled(not preset.options.combined)
         self.secure.setChecked(bool(preset.options.secure))
         self.secure.setEnabled(not preset.options.secure)
         self.note.setText(tr(preset.summary))
@@ -106,10 +127,13 @@ class NewClusterForm(_LibraryForm):
 
     def read(self) -> Work:
         name, preset = _checked_name(self.name.text(), self._taken), self.preset.currentData()
+        servers = self.zookeeper.currentData()
         options = replace(
             PRESETS[preset].options,
             brokers=self.brokers.value(),
             controllers=self.controllers.value(),
+            zookeeper=servers,
+            zookeeper_port=self.zookeeper_port.value() if servers else 0,
             port=self.port.value(),
             secure=self.secure.isChecked() or None,
             kafka_version=self.kafka_version.currentData(),
