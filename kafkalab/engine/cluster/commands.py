@@ -32,6 +32,7 @@ from kafkalab.engine.cluster.command import (
 )
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.log_commands import LogCommands
+from kafkalab.engine.cluster.migration_commands import MigrationCommands
 from kafkalab.engine.cluster.rule_commands import RuleCommands
 from kafkalab.engine.cluster.wire_commands import TOPIC, WireCommands
 from kafkalab.engine.common.ids import TopicPartition
@@ -245,7 +246,7 @@ class ClientCommands(WireCommands, AclCommands):
             )
 
 
-class ClusterCommands(ClientCommands, LogCommands, RuleCommands):
+class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationCommands):
     """Each command returns when it is done, and may be called from any thread.
 
     A command that fails raises :class:`HostError`, whose message says why.

@@ -56,6 +56,7 @@ from kafkalab.engine.cluster.plan.layout import (
     plan,
     with_broker,
     with_controller,
+    with_quorum,
     with_rack,
     without_node,
 )
@@ -185,6 +186,8 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             if unheeded := settings_without_effect(self._settings):
                 _log.warning(warning_of(unheeded))
             cluster = self._prepare()
+            if self._options.zookeeper:
+                self._prepare_migration()
             if self._record is not None:
                 self._start_recording(self._record, self.hub, cluster)
             if warning := warning_of_reach(cluster, self._listeners.protocols):
@@ -422,6 +425,8 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         return node_id
 
     def _remove_broker(self, node_id: int, timeout: float) -> None:
+        if self._planned().zookeepers and self._planned().controllers:
+            raise HostError(translatable("Brokers cannot be removed during a migration. Finish it or roll it back first."))
         with self._removing:
             removal = BrokerRemoval(node_id, self._supervisor, self._admin, self.hub, self._wait_for_levels, timeout)
             removal.check(self._settings)
@@ -443,6 +448,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             cluster = self._plan = extend(self._planned())
             added = cluster.nodes[-1]
             self._supervisor.add(added, self._spec_of(cluster, added))
+        self._report_modes()
         self._supervisor.start(added.node_id)
         return added
 
@@ -453,6 +459,11 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         with self._supervisor.changed:
             self._plan = without_node(self.data_dir, self._planned(), node_id)
         self._drop(node_id)
+        self._report_modes()
+
+    def _report_modes(self) -> None:
+        if self._migration is not None:
+            self._migration.report()
 
     def _drop(self, node_id: int) -> None:
         """Stop a node that the plan no longer has, and forget it with the faults of its links."""
@@ -615,6 +626,19 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             self._old_switch_interval = sys.getswitchinterval()
             sys.setswitchinterval(interval_s)
         return cluster
+
+    def _prepare_migration(self) -> None:
+        from kafkalab.engine.cluster.migration import ClusterMigration
+
+        self._migration = ClusterMigration(
+            self.data_dir,
+            self._supervisor,
+            self.hub,
+            planned=self._planned,
+            adopt=self._adopt,
+            with_quorum=lambda: with_quorum(self.data_dir, self._planned(), self._listeners, self._options.controllers, self._rng),
+            wait_for_levels=self._wait_for_levels,
+        )
 
     def _prepare_security(self, data_dir: Path, cluster: ClusterPlan) -> None:
         folder = data_dir.absolute() / FOLDER_NAME

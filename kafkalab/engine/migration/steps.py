@@ -47,7 +47,7 @@ def next_move_back(modes: ClusterModes) -> MigrationMove | None:
         return None
     if found := _first(modes.brokers, MetadataMode.KRAFT):
         return MigrationMove(MigrationStep.REVERT_BROKER, found, MetadataMode.MIGRATING)
-    if not is_handing_back(modes):
+    if not is_handing_back(modes) and not is_untouched(modes):
         # All at once: a controller that still migrates would claim /controller again and overwrite newer znodes.
         return MigrationMove(MigrationStep.HAND_BACK, tuple(modes.controllers), MetadataMode.ZOOKEEPER)
     if found := _first(modes.brokers, MetadataMode.MIGRATING):
@@ -58,6 +58,11 @@ def next_move_back(modes: ClusterModes) -> MigrationMove | None:
 def is_final(modes: ClusterModes) -> bool:
     """Whether there is no way back: a controller without the migration flag does not write to ZooKeeper."""
     return MetadataMode.KRAFT in modes.controllers.values()
+
+
+def is_untouched(modes: ClusterModes) -> bool:
+    """Whether no broker has met the controllers, which therefore have changed nothing and can simply be removed."""
+    return not is_handing_back(modes) and set(modes.brokers.values()) == {MetadataMode.ZOOKEEPER}
 
 
 def is_handing_back(modes: ClusterModes) -> bool:

@@ -39,7 +39,9 @@ HOST_CALLS: Final = frozenset(
     }
 )
 """Calls that are methods of the host."""
-CHANGES_NODES: Final = frozenset({"start", "add_broker", "remove_broker", "add_controller", "remove_controller"})
+CHANGES_NODES: Final = frozenset(
+    {"start", "add_broker", "remove_broker", "add_controller", "remove_controller", "migrate_to_kraft", "roll_back_migration"}
+)
 
 
 class HostProcess:

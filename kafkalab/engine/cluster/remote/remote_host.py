@@ -40,6 +40,7 @@ from kafkalab.engine.telemetry.levels import (
     RulesKey,
     SegmentsKey,
 )
+from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationKey
 from kafkalab.engine.telemetry.outlines import OutlineKey
 from kafkalab.engine.telemetry.ring import CAPTURE_MB, Cursor, RingUpdate
 from kafkalab.engine.telemetry.zookeeper import OfZooKeeperNode
@@ -68,6 +69,8 @@ _OF_ONE_LIFE: Final = (
     | HeldKey
     | FindingsKey
     | OfZooKeeperNode
+    | MigrationDriverKey
+    | MigrationKey
 )
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
