@@ -26,7 +26,8 @@ SPANS_MAX: Final = 400_000
 """Shared by all producers and partitions, at 32 bytes each."""
 STREAM_SPANS_MIN: Final = 64
 STREAM_SPANS_MAX: Final = 16_384
-ATTEMPTS_BYTES_MAX: Final = 32_000_000
+ATTEMPTS_BYTES_MAX: Final = 60_000_000
+"""Enough for all 100,000 records of librdkafka's queue and for their retries."""
 RETRY_WITHIN_MS: Final = 600_000.0
 """Twice librdkafka's ``message.timeout.ms``, the longest default among clients."""
 CLIENT_IDS_MAX: Final = 1_000

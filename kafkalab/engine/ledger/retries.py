@@ -16,7 +16,6 @@ from __future__ import annotations
 
 import struct
 from bisect import bisect_left
-from collections import deque
 from collections.abc import Hashable, Iterator, Sequence
 from typing import Final, NamedTuple
 
@@ -29,8 +28,8 @@ DECODED_BURST_MAX: Final = 200_000
 DECODED_PER_MS: Final = 20
 """Records. Decoding and matching them takes about a tenth of a core, while batches keep failing."""
 ATTEMPT_BYTES: Final = 600
-PRINT_BYTES: Final = 120
-"""The memory of an attempt without its batch, and of one decoded record."""
+PRINT_BYTES: Final = 280
+"""The memory of an attempt without its batch, and of one decoded record with its place in a case."""
 SETTLED_PRINTS_MAX: Final = 20_000
 """Beyond this, attempts whose records wait for no retry are not matched again."""
 FAILOVER_MS: Final = 10_000.0
@@ -119,7 +118,8 @@ class FailedRun(NamedTuple):
 
 _Record = list[tuple[Sent, int]]
 """Each batch in which a record was sent, with its position there."""
-_Waiting = dict[Hashable, dict[ConnectionId, deque[_Record]]]
+_Waiting = dict[Hashable, dict[ConnectionId, list[_Record]]]
+"""Nearly all queues have one record, for which a deque would take ten times the memory of a list."""
 
 
 class Retries:
@@ -220,7 +220,7 @@ class Retries:
             waiting = failed if sent.has_failed else succeeded
             for one, record in found:
                 by_connection = waiting.setdefault(one[0] if sent.has_failed else one, {})
-                by_connection.setdefault(sent.attempt.connection, deque()).append(record)
+                by_connection.setdefault(sent.attempt.connection, []).append(record)
             if found:
                 sent.origin = _origin(found[-1][1])
         return tuple(record for record in records if len(record) > 1 or record[0][0].has_failed)
@@ -282,7 +282,7 @@ def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
             # A client gives a connection up before it repeats what had no answer there.
             can_repeat = connection != sent.attempt.connection and (last.fate is not BatchFate.ACKNOWLEDGED or _is_overtaken(sent, last))
         if can_repeat:
-            record = queue.popleft()
+            record = queue.pop(0)
             if not queue:
                 del waiting[key][connection]
                 if not waiting[key]:

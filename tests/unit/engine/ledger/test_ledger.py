@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pickle
+import tracemalloc
 from collections.abc import Sequence
 from typing import Any
 
@@ -353,6 +354,21 @@ def test_old_cases_leave_the_entries_and_stay_in_the_counts(brokers: Brokers, mo
         brokers.send(chr(65 + number), 2 * number, BatchFate.ERROR)
         brokers.send(chr(65 + number), 2 * number + 1)
     assert str(brokers.counts.duplicated) == "20" and len(brokers.counts.duplicated.entries) < 8
+
+
+def test_records_that_keep_failing_stay_within_the_bound_of_memory(brokers: Brokers, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(core, "ATTEMPTS_BYTES_MAX", 1_000_000)
+    batches = ["".join(chr(0x4E00 + 500 * number + index) for index in range(500)) for number in range(18)]
+    attempts = [brokers.attempt(values, 500 * number, BatchFate.NO_ANSWER, connection=number) for number, values in enumerate(batches)]
+    tracemalloc.start()
+    try:
+        for attempt in attempts:
+            brokers.report(attempts=[attempt._replace(order_ms=attempt.offset)])
+        kept_bytes, peak_bytes = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    assert brokers.counts.in_doubt == 9_000
+    assert kept_bytes < 1_300_000 and peak_bytes < 4_000_000
 
 
 def test_a_batch_that_cannot_be_compared_makes_the_counts_lower_bounds(brokers: Brokers) -> None:
