@@ -1,0 +1,47 @@
+"""Transactions with their checksums, as they stand in the log, in a snapshot file and in the leader's packets."""
+
+from __future__ import annotations
+
+import struct
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+from zlib import crc32
+
+_ENVELOPE: Final = struct.Struct(">II")
+"""The size and the CRC-32 of the rest."""
+_HEAD: Final = struct.Struct(">qqi")
+OVERHEAD_BYTES: Final = _ENVELOPE.size + _HEAD.size
+
+
+class Proposal(NamedTuple):
+    """A transaction that a leader has given its place in the order."""
+
+    zxid: int
+    time_ms: int
+    server_id: int
+    """The server that has submitted it."""
+    payload: bytes
+
+
+def encode_proposals(proposals: Iterable[Proposal]) -> bytes:
+    parts = []
+    for zxid, time_ms, server_id, payload in proposals:
+        body = _HEAD.pack(zxid, time_ms, server_id) + payload
+        parts += [_ENVELOPE.pack(len(body), crc32(body)), body]
+    return b"".join(parts)
+
+
+def decode_proposals(data: bytes) -> tuple[list[Proposal], int]:
+    """The proposals before the first that is incomplete or damaged, and the number of their bytes."""
+    proposals = []
+    position = 0
+    while position + OVERHEAD_BYTES <= len(data):
+        size, checksum = _ENVELOPE.unpack_from(data, position)
+        start = position + _ENVELOPE.size
+        body = data[start : start + size]
+        if size < _HEAD.size or len(body) < size or crc32(body) != checksum:
+            break
+        zxid, time_ms, server_id = _HEAD.unpack_from(body)
+        proposals.append(Proposal(zxid, time_ms, server_id, body[_HEAD.size :]))
+        position = start + size
+    return proposals, position
