@@ -490,7 +490,7 @@ class LogDirReader:
         """
         :raises StorageError: when the file is missing or corrupt.
         """
-        return MetaProperties.read(self.directory / META_PROPERTIES_FILE)
+        return MetaProperties.read(self.directory / META_PROPERTIES_FILE, any_version=True)
 
     def partitions(self) -> dict[TopicPartition, PartitionReader]:
         """All partitions, including the metadata log.

@@ -1,7 +1,7 @@
 """Settings of brokers, topics, groups and client metrics: definitions, validation and effective values."""
 
 from kafkalab.engine.common.config.broker_config import BrokerConfig, connection_overrides, definition_of, find_definition, nearest_names
-from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS, RACK_AWARE_SELECTOR
+from kafkalab.engine.common.config.broker_definitions import BROKER_CONFIGS, RACK_AWARE_SELECTOR, ZOOKEEPER_CONFIGS
 from kafkalab.engine.common.config.client_metrics_config import (
     CLIENT_METRICS_CONFIGS,
     INTERVAL_MS_DEFAULT,
@@ -52,6 +52,7 @@ __all__ = [
     "TOPIC_CONFIGS",
     "TOPIC_SETTINGS_WITHOUT_EFFECT",
     "TOPIC_SYNONYMS",
+    "ZOOKEEPER_CONFIGS",
     "BrokerConfig",
     "ConfigDefinition",
     "ConfigEntry",

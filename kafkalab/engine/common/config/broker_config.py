@@ -13,12 +13,12 @@ from collections.abc import Callable, Mapping
 from types import MappingProxyType
 from typing import Final
 
-from kafkalab.engine.common.config.broker_definitions import AUTHORIZER_CONFIGS, BROKER_CONFIGS, DYNAMIC_ONLY_CONFIGS
+from kafkalab.engine.common.config.broker_definitions import AUTHORIZER_CONFIGS, BROKER_CONFIGS, DYNAMIC_ONLY_CONFIGS, ZOOKEEPER_CONFIGS
 from kafkalab.engine.common.config.definition import ConfigDefinition, ConfigError, ConfigType, ConfigValue, to_text
 from kafkalab.engine.common.config.topic_definitions import TOPIC_CONFIGS, TOPIC_SYNONYMS
 
 _DEFAULTS: Final[Mapping[str, ConfigValue]] = MappingProxyType(
-    {name: d.parsed_default() for name, d in {**BROKER_CONFIGS, **AUTHORIZER_CONFIGS, **DYNAMIC_ONLY_CONFIGS}.items()}
+    {name: d.parsed_default() for name, d in {**BROKER_CONFIGS, **AUTHORIZER_CONFIGS, **ZOOKEEPER_CONFIGS, **DYNAMIC_ONLY_CONFIGS}.items()}
 )
 _LISTENER_PREFIX: Final = "listener.name."
 _HOST: Final = re.compile(r"[0-9a-zA-Z\-%._:]+")
@@ -38,7 +38,7 @@ def nearest_names(key: str, names: Mapping[str, ConfigDefinition] = BROKER_CONFI
 
 def find_definition(key: str) -> ConfigDefinition | None:
     """The definition of a broker setting, including ``listener.name.<listener>.<setting>``; None for an unknown name."""
-    definition = BROKER_CONFIGS.get(key) or AUTHORIZER_CONFIGS.get(key)
+    definition = BROKER_CONFIGS.get(key) or AUTHORIZER_CONFIGS.get(key) or ZOOKEEPER_CONFIGS.get(key)
     if definition is None and key.startswith(_LISTENER_PREFIX):
         # listener.name.<listener>.[<mechanism>.]<setting> overrides one setting for one listener.
         parts = key.split(".")
@@ -66,7 +66,7 @@ _NOTHING: Final[Mapping[str, str]] = MappingProxyType({})
 
 def dynamic_definition_of(key: str) -> ConfigDefinition | None:
     """The definition of a setting found in the cluster metadata; None for an unknown name."""
-    return None if key in AUTHORIZER_CONFIGS else DYNAMIC_ONLY_CONFIGS.get(key) or find_definition(key)
+    return None if key in AUTHORIZER_CONFIGS or key in ZOOKEEPER_CONFIGS else DYNAMIC_ONLY_CONFIGS.get(key) or find_definition(key)
 
 
 class BrokerConfig:

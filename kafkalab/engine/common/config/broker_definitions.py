@@ -36,7 +36,9 @@ RACK_AWARE_SELECTOR: Final = "org.apache.kafka.common.replica.RackAwareReplicaSe
 """The only class that ``replica.selector.class`` can name here: consumers fetch from a replica in their own rack
 (KIP-392)."""
 STANDARD_AUTHORIZER: Final = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-"""The only class that ``authorizer.class.name`` can name here."""
+"""The class that ``authorizer.class.name`` can name here."""
+ACL_AUTHORIZER: Final = "kafka.security.authorizer.AclAuthorizer"
+"""Its name on a broker on ZooKeeper. Both decide alike, so either name is accepted."""
 
 PER_BROKER: Final = UpdateMode.PER_BROKER
 CLUSTER_WIDE: Final = UpdateMode.CLUSTER_WIDE
@@ -443,6 +445,17 @@ BROKER_CONFIGS: Final = index_by_name(BROKER_DEFINITIONS)
 
 AUTHORIZER_CONFIGS: Final = index_by_name((_c("super.users", STRING, ""), _c("allow.everyone.if.no.acl.found", BOOLEAN, "false")))
 """Settings of Kafka's authorizer rather than of its broker: they are described only where they are set, and are never dynamic."""
+
+ZOOKEEPER_CONFIGS: Final = index_by_name(
+    (
+        _c("zookeeper.connect", STRING, None),
+        _c("zookeeper.session.timeout.ms", INT, "18000", Range(1)),
+        _c("zookeeper.connection.timeout.ms", INT, None, Range(1)),
+        _c("zookeeper.metadata.migration.enable", BOOLEAN, "false"),
+        _c("inter.broker.protocol.version", STRING, "3.9-IV0"),
+    )
+)
+"""Settings of Kafka 3.9 that Kafka 4 has dropped. They too are described only where they are set, and are never dynamic."""
 
 DYNAMIC_ONLY_CONFIGS: Final = index_by_name(
     (

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from kafkalab.engine.common.config.broker_config import definition_of, find_definition
-from kafkalab.engine.common.config.broker_definitions import RACK_AWARE_SELECTOR, STANDARD_AUTHORIZER
+from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, RACK_AWARE_SELECTOR, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.definition import ConfigError
 from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CONFIGS
 
@@ -49,6 +49,7 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "group.coordinator.background.threads",
         "group.coordinator.cached.buffer.max.bytes",
         "group.coordinator.threads",
+        "inter.broker.protocol.version",
         "internal.metadata.delete.delay.millis",
         "internal.metadata.max.batch.size.in.bytes",
         "metric.reporters",
@@ -107,8 +108,11 @@ _OF_ONE_LISTENER: Final = frozenset(
     }
 )
 """With ``ssl.*`` and ``sasl.*``, the settings that have an effect when set for a single listener; all others have none there."""
-_CLASSES_THERE: Final[Mapping[str, str]] = {"replica.selector.class": RACK_AWARE_SELECTOR, "authorizer.class.name": STANDARD_AUTHORIZER}
-"""Settings that name a class, and the one class of Kafka's that is implemented here."""
+_CLASSES_THERE: Final[Mapping[str, tuple[str, ...]]] = {
+    "replica.selector.class": (RACK_AWARE_SELECTOR,),
+    "authorizer.class.name": (STANDARD_AUTHORIZER, ACL_AUTHORIZER),
+}
+"""Settings that name a class, and the classes of Kafka's that are implemented here."""
 
 _NO_AUTHORIZER: Final = "every client may do everything"
 _NO_POLICY: Final = "requests are not checked by a policy"
@@ -148,7 +152,7 @@ def settings_without_effect(settings: Mapping[str, str]) -> list[str]:
         if (
             (is_for_a_listener and base not in _OF_ONE_LISTENER and not base.startswith(("ssl.", "sasl.")))
             or not has_effect(base)
-            or value.strip() not in ("", _CLASSES_THERE.get(base, value.strip()))
+            or value.strip() not in ("", *_CLASSES_THERE.get(base, (value.strip(),)))
             or (base == "group.consumer.assignors" and any(one.strip() not in ASSIGNOR_NAMES for one in value.split(",")))
         ):
             found.append(name)
@@ -166,7 +170,7 @@ def refuse_promises_of_safety(settings: Mapping[str, str], *, names_listeners: b
         definition = definition_of(name)
         why = _PROMISES_OF_SAFETY.get(definition.name)
         # Kafka's default promises nothing. Where there is none, its documentation says null, and a script says None.
-        harmless = ("", *(("null", "None") if definition.default is None else (definition.default,)), _CLASSES_THERE.get(name))
+        harmless = ("", *(("null", "None") if definition.default is None else (definition.default,)), *_CLASSES_THERE.get(name, ()))
         if why is not None and value.strip() not in harmless and not (names_listeners and why in (_NO_TLS, _NO_SASL)):
             promised[name] = why
     if promised:

@@ -12,7 +12,9 @@ from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
 from kafkalab.engine.log.disk.storage import FileStorage, Storage, StorageError
 
 META_PROPERTIES_FILE: Final = "meta.properties"
-_VERSION: Final = "1"
+ZOOKEEPER_VERSION: Final = 0
+KRAFT_VERSION: Final = 1
+_ID_KEYS: Final = {ZOOKEEPER_VERSION: "broker.id", KRAFT_VERSION: "node.id"}
 
 
 def log_directories(folder: Path, count: int) -> tuple[Path, ...]:
@@ -24,16 +26,21 @@ def log_directories(folder: Path, count: int) -> tuple[Path, ...]:
 
 @dataclass(frozen=True, slots=True)
 class MetaProperties:
-    """The file's content, version 1."""
+    """The file's content."""
 
     cluster_id: str
     node_id: int
     directory_id: uuid.UUID
+    version: int = KRAFT_VERSION
+    """0 on a broker on ZooKeeper."""
 
     @classmethod
-    def read(cls, path: Path, storage: Storage | None = None, *, make_id: Callable[[], uuid.UUID] | None = None) -> Self:
+    def read(
+        cls, path: Path, storage: Storage | None = None, *, make_id: Callable[[], uuid.UUID] | None = None, any_version: bool = False
+    ) -> Self:
         """
         :param make_id: creates the directory id if the file has none, as before Kafka 3.7. Without it the id is required.
+        :param any_version: accept version 0 too.
         :raises StorageError: naming the file and the error.
         """
         try:
@@ -51,21 +58,23 @@ class MetaProperties:
             if not separator:
                 raise StorageError(f"{path}, line {number}: expected KEY=VALUE, found {line!r}")
             fields[key.strip()] = value.strip()
-        if fields.get("version") != _VERSION:
-            raise StorageError(f"{path}: expected version={_VERSION}, found version={fields.get('version')}")
+        version = ZOOKEEPER_VERSION if any_version and fields.get("version") == str(ZOOKEEPER_VERSION) else KRAFT_VERSION
+        if fields.get("version") != str(version):
+            raise StorageError(f"{path}: expected version={version}, found version={fields.get('version')}")
+        id_key = _ID_KEYS[version]
         if make_id is not None and not fields.get("directory.id"):
             fields["directory.id"] = uuid_to_text(make_id())
-        missing = [name for name in ("cluster.id", "node.id", "directory.id") if not fields.get(name)]
+        missing = [name for name in ("cluster.id", id_key, "directory.id") if not fields.get(name)]
         if missing:
             raise StorageError(f"{path}: {', '.join(missing)} is missing")
-        node_text = fields["node.id"]
+        node_text = fields[id_key]
         if not (node_text.isascii() and node_text.isdecimal()):
-            raise StorageError(f"{path}: node.id must be a whole number from 0 on, not {node_text!r}")
+            raise StorageError(f"{path}: {id_key} must be a whole number from 0 on, not {node_text!r}")
         try:
             directory_id = uuid_from_text(fields["directory.id"])
         except ValueError:
             raise StorageError(f"{path}: directory.id {fields['directory.id']!r} is no id of 22 characters") from None
-        return cls(cluster_id=fields["cluster.id"], node_id=int(node_text), directory_id=directory_id)
+        return cls(cluster_id=fields["cluster.id"], node_id=int(node_text), directory_id=directory_id, version=version)
 
     def write(self, path: Path, storage: Storage | None = None) -> None:
         """Replace the file.
@@ -76,8 +85,8 @@ class MetaProperties:
             "#",
             f"cluster.id={self.cluster_id}",
             f"directory.id={uuid_to_text(self.directory_id)}",
-            f"node.id={self.node_id}",
-            f"version={_VERSION}",
+            f"{_ID_KEYS[self.version]}={self.node_id}",
+            f"version={self.version}",
             "",
         )
         try:

@@ -115,7 +115,7 @@ class LogManager:
 
         :raises StorageError: when its ``meta.properties`` cannot be read.
         """
-        return MetaProperties.read(self.directories.paths[0] / META_PROPERTIES_FILE, self._storage).directory_id
+        return MetaProperties.read(self.directories.paths[0] / META_PROPERTIES_FILE, self._storage, any_version=True).directory_id
 
     # --- start ----------------------------------------------------------------------------------------
 
