@@ -11,8 +11,11 @@ if TYPE_CHECKING:
     from kafkalab.engine.broker.context import RequestContext
     from kafkalab.engine.protocol.releases import KafkaRelease
 
-PEER: Final = re.compile(r"broker-(\d+)-(?:fetcher-\d+|transactions|verification)")
-"""The client ids of brokers that follow partitions, write markers and verify transactions."""
+PEER: Final = re.compile(
+    r"(?:broker|controller)-(\d+)-(?:fetcher-\d+|transactions|verification|alter-partition|forwarding|shutdown|pusher)"
+)
+"""The client ids of brokers that follow partitions, write markers and verify transactions; on ZooKeeper also those between
+brokers and their controller."""
 
 
 def release_for(release: KafkaRelease | None, client_id: str) -> KafkaRelease | None:

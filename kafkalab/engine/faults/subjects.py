@@ -21,8 +21,8 @@ PARTITION_FIELDS: Final = ("partition_index", "index", "partition", "partition_i
 SUBJECTS_NAMED_MAX: Final = 3
 
 SUBJECT_LISTS: Final = {
-    **dict.fromkeys(("topics", "topic_data", "topic_names", "topic_partitions", "v3_and_below_topics"), "topic"),
-    **dict.fromkeys(("partitions", "partition_data", "partition_indexes"), "partition"),
+    **dict.fromkeys(("topics", "topic_data", "topic_names", "topic_partitions", "topic_states", "v3_and_below_topics"), "topic"),
+    **dict.fromkeys(("partitions", "partition_data", "partition_indexes", "partition_states"), "partition"),
     **dict.fromkeys(("groups", "group_ids", "groups_names"), "group"),
     **dict.fromkeys(("transactions", "transactional_ids"), "transactional_id"),
     **dict.fromkeys(("coordinator_keys", "resources", "markers", "dirs", "directories"), ""),

@@ -36,6 +36,8 @@ class ApiSpec:
 _B, _C, _BC = (True, False), (False, True), (True, True)
 _NOT_SERVED: Final = (False, False)
 """Only for requests that the tools send to other clusters."""
+_Z: Final = (False, False)
+"""Served by brokers on ZooKeeper alone: see :func:`served_on_zookeeper`."""
 _NEVER: Final = 0x7FFF
 """Higher than every version, for an API that has no flexible version."""
 
@@ -45,6 +47,10 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.FETCH: (4, 18, 12, _BC, False),
     ApiKey.LIST_OFFSETS: (1, 11, 6, _B, False),
     ApiKey.METADATA: (0, 13, 9, _B, False),
+    ApiKey.LEADER_AND_ISR: (7, 7, 4, _Z, False),
+    ApiKey.STOP_REPLICA: (4, 4, 2, _Z, False),
+    ApiKey.UPDATE_METADATA: (8, 8, 6, _Z, False),
+    ApiKey.CONTROLLED_SHUTDOWN: (3, 3, 3, _Z, False),
     ApiKey.OFFSET_COMMIT: (2, 10, 8, _B, False),
     ApiKey.OFFSET_FETCH: (1, 10, 6, _B, False),
     ApiKey.FIND_COORDINATOR: (0, 6, 3, _B, False),
@@ -136,6 +142,28 @@ _LOOKED_INTO: Final = frozenset(
     }
 )
 
+PUSHED: Final = (ApiKey.LEADER_AND_ISR, ApiKey.STOP_REPLICA, ApiKey.UPDATE_METADATA)
+"""What a controller sends to brokers on ZooKeeper."""
+ONLY_ON_ZOOKEEPER: Final = (*PUSHED, ApiKey.CONTROLLED_SHUTDOWN)
+TO_ELECTED_BROKER: Final = (ApiKey.CONTROLLED_SHUTDOWN, ApiKey.ALTER_PARTITION, ApiKey.ENVELOPE, ApiKey.ALLOCATE_PRODUCER_IDS)
+"""What brokers on ZooKeeper send to the one among them that is the controller."""
+# Kafka 3.9 does not list these on ZooKeeper, or lists them and refuses every request.
+_ONLY_WITH_KRAFT: Final = frozenset(
+    {
+        ApiKey.DESCRIBE_QUORUM,
+        ApiKey.UPDATE_FEATURES,
+        ApiKey.UNREGISTER_BROKER,
+        ApiKey.CONSUMER_GROUP_HEARTBEAT,
+        ApiKey.CONSUMER_GROUP_DESCRIBE,
+        ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
+        ApiKey.PUSH_TELEMETRY,
+        ApiKey.LIST_CONFIG_RESOURCES,
+        ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+        ApiKey.ADD_RAFT_VOTER,
+        ApiKey.REMOVE_RAFT_VOTER,
+    }
+)
+
 
 def _name(key: ApiKey) -> str:
     return "".join(word.capitalize() for word in key.name.split("_"))
@@ -164,3 +192,10 @@ API_SPECS: Final[Mapping[int, ApiSpec]] = MappingProxyType(
 def served(*, on_controller: bool) -> list[ApiSpec]:
     """The APIs that are served on one kind of listener, by key."""
     return [spec for spec in API_SPECS.values() if (spec.on_controller if on_controller else spec.on_broker)]
+
+
+def served_on_zookeeper() -> list[ApiSpec]:
+    """The APIs of a broker on ZooKeeper, by key."""
+    return [
+        spec for key, spec in API_SPECS.items() if key in (*PUSHED, *TO_ELECTED_BROKER) or (spec.on_broker and key not in _ONLY_WITH_KRAFT)
+    ]

@@ -26,6 +26,9 @@ class ApiKey(int):
     name: str; value: int
     PRODUCE: Api[ProduceRequest.Body, ProduceResponse]; FETCH: Api[FetchRequest.Body, FetchResponse]
     LIST_OFFSETS: Api[ListOffsetsRequest.Body, ListOffsetsResponse]; METADATA: Api[MetadataRequest.Body, MetadataResponse]
+    LEADER_AND_ISR: Api[LeaderAndIsrRequest.Body, LeaderAndIsrResponse]; STOP_REPLICA: Api[StopReplicaRequest.Body, StopReplicaResponse]
+    UPDATE_METADATA: Api[UpdateMetadataRequest.Body, UpdateMetadataResponse]
+    CONTROLLED_SHUTDOWN: Api[ControlledShutdownRequest.Body, ControlledShutdownResponse]
     OFFSET_COMMIT: Api[OffsetCommitRequest.Body, OffsetCommitResponse]; OFFSET_FETCH: Api[OffsetFetchRequest.Body, OffsetFetchResponse]
     FIND_COORDINATOR: Api[FindCoordinatorRequest.Body, FindCoordinatorResponse]; JOIN_GROUP: Api[JoinGroupRequest.Body, JoinGroupResponse]
     HEARTBEAT: Api[HeartbeatRequest.Body, HeartbeatResponse]; LEAVE_GROUP: Api[LeaveGroupRequest.Body, LeaveGroupResponse]
@@ -229,6 +232,89 @@ class MetadataResponse:
         class Body(TypedDict, total=False):
             error_code: int; partition_index: int; leader_id: int; leader_epoch: int; replica_nodes: Sequence[int]; isr_nodes: Sequence[int]
             offline_replicas: Sequence[int]
+class LeaderAndIsrRequest:
+    controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int; type_: int
+    topic_states: tuple[LeaderAndIsrRequest.TopicState, ...]; live_leaders: tuple[LeaderAndIsrRequest.LiveLeader, ...]
+    class Body(TypedDict, total=False):
+        controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int; type_: int
+        topic_states: Sequence[LeaderAndIsrRequest.TopicState.Body]; live_leaders: Sequence[LeaderAndIsrRequest.LiveLeader.Body]
+    class TopicState:
+        topic_name: str; topic_id: UUID | None; partition_states: tuple[LeaderAndIsrRequest.PartitionState, ...]
+        class Body(TypedDict, total=False):
+            topic_name: str; topic_id: UUID | None; partition_states: Sequence[LeaderAndIsrRequest.PartitionState.Body]
+    class PartitionState:
+        partition_index: int; controller_epoch: int; leader: int; leader_epoch: int; isr: tuple[int, ...]; partition_epoch: int
+        replicas: tuple[int, ...]; adding_replicas: tuple[int, ...]; removing_replicas: tuple[int, ...]; is_new: bool
+        leader_recovery_state: int
+        class Body(TypedDict, total=False):
+            partition_index: int; controller_epoch: int; leader: int; leader_epoch: int; isr: Sequence[int]; partition_epoch: int
+            replicas: Sequence[int]; adding_replicas: Sequence[int]; removing_replicas: Sequence[int]; is_new: bool
+            leader_recovery_state: int
+    class LiveLeader:
+        broker_id: int; host_name: str; port: int
+        class Body(TypedDict, total=False): broker_id: int; host_name: str; port: int
+class LeaderAndIsrResponse:
+    error_code: int; topics: tuple[LeaderAndIsrResponse.Topic, ...]
+    class Body(TypedDict, total=False): error_code: int; topics: Sequence[LeaderAndIsrResponse.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partition_errors: tuple[LeaderAndIsrResponse.PartitionError, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partition_errors: Sequence[LeaderAndIsrResponse.PartitionError.Body]
+    class PartitionError:
+        partition_index: int; error_code: int
+        class Body(TypedDict, total=False): partition_index: int; error_code: int
+class StopReplicaRequest:
+    controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int
+    topic_states: tuple[StopReplicaRequest.TopicState, ...]
+    class Body(TypedDict, total=False):
+        controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int
+        topic_states: Sequence[StopReplicaRequest.TopicState.Body]
+    class TopicState:
+        topic_name: str; partition_states: tuple[StopReplicaRequest.PartitionState, ...]
+        class Body(TypedDict, total=False): topic_name: str; partition_states: Sequence[StopReplicaRequest.PartitionState.Body]
+    class PartitionState:
+        partition_index: int; leader_epoch: int; delete_partition: bool
+        class Body(TypedDict, total=False): partition_index: int; leader_epoch: int; delete_partition: bool
+class StopReplicaResponse:
+    error_code: int; partition_errors: tuple[StopReplicaResponse.PartitionError, ...]
+    class Body(TypedDict, total=False): error_code: int; partition_errors: Sequence[StopReplicaResponse.PartitionError.Body]
+    class PartitionError:
+        topic_name: str; partition_index: int; error_code: int
+        class Body(TypedDict, total=False): topic_name: str; partition_index: int; error_code: int
+class UpdateMetadataRequest:
+    controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int
+    topic_states: tuple[UpdateMetadataRequest.TopicState, ...]; live_brokers: tuple[UpdateMetadataRequest.LiveBroker, ...]; type_: int
+    class Body(TypedDict, total=False):
+        controller_id: int; is_kraft_controller: bool; controller_epoch: int; broker_epoch: int
+        topic_states: Sequence[UpdateMetadataRequest.TopicState.Body]; live_brokers: Sequence[UpdateMetadataRequest.LiveBroker.Body]
+        type_: int
+    class TopicState:
+        topic_name: str; topic_id: UUID | None; partition_states: tuple[UpdateMetadataRequest.PartitionState, ...]
+        class Body(TypedDict, total=False):
+            topic_name: str; topic_id: UUID | None; partition_states: Sequence[UpdateMetadataRequest.PartitionState.Body]
+    class PartitionState:
+        partition_index: int; controller_epoch: int; leader: int; leader_epoch: int; isr: tuple[int, ...]; zk_version: int
+        replicas: tuple[int, ...]; offline_replicas: tuple[int, ...]
+        class Body(TypedDict, total=False):
+            partition_index: int; controller_epoch: int; leader: int; leader_epoch: int; isr: Sequence[int]; zk_version: int
+            replicas: Sequence[int]; offline_replicas: Sequence[int]
+    class LiveBroker:
+        id_: int; endpoints: tuple[UpdateMetadataRequest.Endpoint, ...]; rack: str | None
+        class Body(TypedDict, total=False): id_: int; endpoints: Sequence[UpdateMetadataRequest.Endpoint.Body]; rack: str | None
+    class Endpoint:
+        port: int; host: str; listener: str; security_protocol: int
+        class Body(TypedDict, total=False): port: int; host: str; listener: str; security_protocol: int
+class UpdateMetadataResponse:
+    error_code: int
+    class Body(TypedDict, total=False): error_code: int
+class ControlledShutdownRequest:
+    broker_id: int; broker_epoch: int
+    class Body(TypedDict, total=False): broker_id: int; broker_epoch: int
+class ControlledShutdownResponse:
+    error_code: int; remaining_partitions: tuple[ControlledShutdownResponse.RemainingPartition, ...]
+    class Body(TypedDict, total=False): error_code: int; remaining_partitions: Sequence[ControlledShutdownResponse.RemainingPartition.Body]
+    class RemainingPartition:
+        topic_name: str; partition_index: int
+        class Body(TypedDict, total=False): topic_name: str; partition_index: int
 class OffsetCommitRequest:
     group_id: str; generation_id_or_member_epoch: int; member_id: str; group_instance_id: str | None
     topics: tuple[OffsetCommitRequest.Topic, ...]; retention_time: int

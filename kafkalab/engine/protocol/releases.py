@@ -10,13 +10,14 @@ from typing import Final
 
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, METADATA_VERSION_FEATURE
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served
+from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served, served_on_zookeeper
 from kafkalab.engine.protocol.names import UnknownName
 from kafkalab.engine.protocol.release_table import CHANGES, RELEASES
 
 _VERSION: Final = re.compile(r"(\d{1,3})(?:\.x|\.(\d{1,3})(?:\.\d+|\.x)?)?")
 _FEATURES_SINCE: Final = {METADATA_VERSION_FEATURE: (3, 3), KRAFT_VERSION_FEATURE: (3, 9)}
 _OTHER_FEATURES_SINCE: Final = (4, 0)
+LAST_WITH_ZOOKEEPER: Final = "3.9"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +47,13 @@ def release_named(text: str) -> KafkaRelease:
             return KafkaRelease(near, _specs(near))
     message = translatable("There is no Kafka version '{text}' to offer. The nearest is {nearest}; all are: {names}, 3.x and 4.x.")
     raise UnknownName(message.format(text=text, nearest=near, names=", ".join(RELEASES)))
+
+
+def release_on_zookeeper(text: str | None) -> KafkaRelease:
+    """What a broker on ZooKeeper offers: the versions of that release, but of none after the last that had ZooKeeper."""
+    release = release_named(min(release_named(text or LAST_WITH_ZOOKEEPER).name, LAST_WITH_ZOOKEEPER, key=_numbers))
+    specs = (release.specs.get(spec.key) if spec.on_broker else spec for spec in served_on_zookeeper())
+    return KafkaRelease(release.name, {int(spec.key): spec for spec in specs if spec is not None})
 
 
 def _numbers(name: str) -> tuple[int, ...]:

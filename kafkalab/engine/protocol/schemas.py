@@ -15,7 +15,7 @@ from typing import Any, Final, get_args
 
 from kio.index import load_request_schema, load_response_schema
 
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, ApiKey
 from kafkalab.engine.protocol.layout import Schema
 
 _Declaration = tuple[str, Any, Any]
@@ -66,6 +66,10 @@ _RESPONSES: Final[Mapping[tuple[int, int], _Change]] = {
 @cache
 def request_schema(api_key: int, version: int) -> Schema:
     """The schema of a request."""
+    if api_key in ONLY_ON_ZOOKEEPER:
+        from kafkalab.engine.protocol.zookeeper_schemas import REQUESTS
+
+        return REQUESTS[api_key]
     change = _REQUESTS.get((api_key, version))
     return load_request_schema(api_key, version) if change is None else change(request_schema(api_key, version - 1))
 
@@ -73,5 +77,9 @@ def request_schema(api_key: int, version: int) -> Schema:
 @cache
 def response_schema(api_key: int, version: int) -> Schema:
     """The schema of a response."""
+    if api_key in ONLY_ON_ZOOKEEPER:
+        from kafkalab.engine.protocol.zookeeper_schemas import RESPONSES
+
+        return RESPONSES[api_key]
     change = _RESPONSES.get((api_key, version))
     return load_response_schema(api_key, version) if change is None else change(response_schema(api_key, version - 1))

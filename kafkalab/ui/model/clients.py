@@ -27,7 +27,9 @@ LOST_GRACE_MS: Final = 1_500.0
 """A line without connections stays this long: clients reconnect, and a kill is reported after its sockets closed."""
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 _NODE_CLIENT_ID: Final = re.compile(r"(?:raft-client|broker|controller)-(\d+)\b")
-_BROKER_CLIENT_ID: Final = re.compile(r"broker-\d+-(?:fetcher-\d+|transactions|verification)")
+_BROKER_CLIENT_ID: Final = re.compile(
+    r"(?:broker|controller)-\d+-(?:fetcher-\d+|transactions|verification|alter-partition|forwarding|shutdown|pusher)"
+)
 WRITER_WINDOW_MS: Final = 2_000.0
 """A client that produced this shortly before a broker went away was writing: connections close before a kill is reported."""
 BROKEN_KEPT_MS: Final = 60_000.0
