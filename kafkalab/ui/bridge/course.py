@@ -67,7 +67,10 @@ class LessonCourse(QObject):
         return [one.key for one in self.series_of(entry)].index(entry.key) + 1
 
     def after(self, entry: LessonEntry) -> LessonEntry | None:
-        """The next of its series."""
+        """The next of its series. The first mystery follows the last lesson."""
+        keys = [one.key for one in self.own]
+        if entry.key in keys[:-1]:
+            return self.own[keys.index(entry.key) + 1]
         return next(iter(self.series_of(entry)[self.number_of(entry) :]), None)
 
     def title_of(self, lesson_id: str) -> str:

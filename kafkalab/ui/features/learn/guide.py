@@ -155,7 +155,7 @@ class Guide(QObject):
             action("lesson.restart", tr("Start again"), partial(course.start_asked.emit, entry), tip=tr("On a new cluster")),
             action(
                 "lesson.following",
-                tr("Next mystery") if self._is_mystery else tr("Next lesson"),
+                tr("Next mystery") if (following or entry).is_mystery else tr("Next lesson"),
                 partial(course.start_asked.emit, following),
                 tip="" if following is None else following.title,
                 why_not=lambda: tr("This is the last one.") if following is None else "",

@@ -98,3 +98,9 @@ def test_a_lessons_window_shares_only_preferences(qtbot: QtBot, tmp_path: Path) 
     assert (guest.text("layout/view", ""), items.text("templates/orders/key", "")) == ("Clients", "a")
     assert {key: store.value(key) for key in store.allKeys()} == {"layout/view": "Topics", "theme": "dark"}
     assert user.open_saved_items().under("") == {"formats/own/orders": "avro", "shortcuts/node.kill": "F3"}
+
+
+def test_the_mysteries_follow_the_last_lesson(window: MainWindow) -> None:
+    course = lessons_of(window.context)
+    lessons, mysteries = course.series_of(course.own[0]), course.series_of(course.own[-1])
+    assert [course.after(one) for one in (lessons[0], lessons[-1], mysteries[-1])] == [lessons[1], mysteries[0], None]
