@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import socket
 import subprocess
 from collections.abc import Callable, Iterator, Mapping
@@ -35,7 +36,9 @@ class ApacheServer:
 
 def java_39(main: str, *arguments: str) -> list[str]:
     """The command line of a program of ZooKeeper or of Kafka 3.9, such as ``org.apache.kafka.tools.TopicCommand``."""
-    return java_client(main, *arguments, jars=classpath(KAFKA_ON_ZOOKEEPER))
+    # With reload4j, slf4j-simple would not get the log.
+    jars = [jar for jar in classpath(KAFKA_ON_ZOOKEEPER).split(os.pathsep) if "reload4j" not in jar]
+    return java_client(main, *arguments, jars=os.pathsep.join(jars))
 
 
 def four_letter_word(address: str, word: str) -> str:
