@@ -38,7 +38,7 @@ def _dispatch() -> None:
     sys.modules.setdefault("hypothesis", None)  # type: ignore[arg-type]
     program, *words = sys.argv
     # The launchers of a bin folder pass their name as the first argument.
-    if words and tool_of_program(words[0]) and not tool_of_program(program):
+    if words and words[0] not in TOOLS and tool_of_program(words[0]) and not tool_of_program(program):
         program = words.pop(0)
     name = tool_of_program(program)
     # `kafkalab dump-log` has exit statuses of its own, in the cli package.

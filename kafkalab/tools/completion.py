@@ -20,7 +20,7 @@ from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError
 from kafkalab.tools.frame.options import Option
 from kafkalab.tools.launchers import own_command
-from kafkalab.tools.table import TOOLS, load, tool_of_program
+from kafkalab.tools.table import TOOLS, load, script_of, tool_of_program
 
 LINE_VARIABLE: Final = "KAFKALAB_COMPLETE"
 LOOK_UP_TIMEOUT_MS: Final = 1000
@@ -78,7 +78,7 @@ def script(shell: str) -> str:
     words, is_powershell = [*own_command(), "__complete", shell], shell == "powershell"
     ask = " ".join("'" + word.replace("'", "''") + "'" for word in words) if is_powershell else shlex.join(words)
     endings = ("", ".sh", ".bat", ".exe") if is_powershell else ("", ".sh")
-    programs = ["kafkalab", *(f"kafka-{name}{ending}" for name in TOOLS for ending in endings)]
+    programs = ["kafkalab", *(f"{script_of(name)}{ending}" for name in TOOLS for ending in endings)]
     return _SCRIPTS[shell].replace("@PROGRAMS", " ".join(programs)).replace("@ASK", ask)
 
 

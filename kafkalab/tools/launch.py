@@ -16,7 +16,7 @@ from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
 from kafkalab.tools.frame.parser import check_complete, parse
-from kafkalab.tools.table import TOOLS, load
+from kafkalab.tools.table import TOOLS, load, script_of
 from kafkalab.version import __version__
 
 KAFKA_VERSION: Final = "4.3.1"
@@ -26,7 +26,7 @@ EXIT_INTERRUPTED: Final = 130
 def run(name: str, words: Sequence[str], program: str | None = None) -> int:
     """Run a tool on the standard streams, and return its exit status."""
     tool = load(name)
-    with closing(ToolCall(program or f"kafka-{name}.sh", argparse=tool.argparse)) as call:
+    with closing(ToolCall(program or f"{script_of(name)}.sh", argparse=tool.argparse)) as call:
         try:
             command = parse(tool, words, call)
             if (tool.needs_arguments and not words) or call.has("help"):

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from kafkalab.tools.table import TOOLS
+from kafkalab.tools.table import TOOLS, script_of
 
 _MARK: Final = "Written by KafkaLab."
 
@@ -28,7 +28,7 @@ def write_launchers(folder: Path, *, program: str | None = None, windows: bool =
     :param program: for a folder that moves with the program, the path from it to ``kafkalab``, with forward slashes.
     :raises FileExistsError: before anything is written, if one of the files is not a launcher of KafkaLab.
     """
-    scripts = {folder / path: text for name in TOOLS for path, text in _scripts(f"kafka-{name}", program, windows)}
+    scripts = {folder / path: text for name in TOOLS for path, text in _scripts(script_of(name), program, windows)}
     for path in scripts:
         if os.path.lexists(path) and _MARK.encode() not in path.read_bytes():
             raise FileExistsError(f"{path} exists and was not written by this command. Choose another folder.")

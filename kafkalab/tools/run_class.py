@@ -33,6 +33,7 @@ CLASSES: Final[Mapping[str, str]] = {
     "LogDirsCommand": "log-dirs",
     "MetadataQuorumCommand": "metadata-quorum",
     "ProducerPerformance": "producer-perf-test",
+    "QuorumPeerMain": "zookeeper-server-start",
     "ReassignPartitionsCommand": "reassign-partitions",
     "ShareGroupCommand": "share-groups",
     "StorageTool": "storage",
@@ -41,9 +42,10 @@ CLASSES: Final[Mapping[str, str]] = {
     "TransactionsCommand": "transactions",
     "VerifiableConsumer": "verifiable-consumer",
     "VerifiableProducer": "verifiable-producer",
+    "ZooKeeperMain": "zookeeper-shell",
 }
 """Tools by the simple names of their classes, which have stayed while Kafka moved them from package to package."""
-_PACKAGES: Final = ("kafka.", "org.apache.kafka.")
+_PACKAGES: Final = ("kafka.", "org.apache.kafka.", "org.apache.zookeeper.")
 _SUCCESSORS: Final = {
     "ConsumerOffsetChecker": "kafka-consumer-groups.sh --describe",
     "PreferredReplicaLeaderElectionCommand": "kafka-leader-election.sh --election-type preferred",
@@ -60,8 +62,8 @@ def _run_class(call: ToolCall) -> int:
     tool = CLASSES.get(simple_name) if class_name.startswith(_PACKAGES) or class_name == simple_name else None
     if tool is None:
         raise ToolError(f"Error: Could not find or load main class {class_name}", hint=_why_not(simple_name))
-    if call.has("daemon") and tool != "server-start":
-        raise UsageError("Only kafka.Kafka runs with -daemon.")
+    if call.has("daemon") and not tool.endswith("server-start"):
+        raise UsageError("Only kafka.Kafka and QuorumPeerMain run with -daemon.")
     if tool == "get-offsets":
         # Scripts that name this class were written before Kafka 3, when it had no script and this was its only spelling.
         words = [word.replace("--broker-list", "--bootstrap-server", 1) if word.startswith("--broker-list") else word for word in words]

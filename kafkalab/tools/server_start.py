@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import logging
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import ConfigError
 from kafkalab.tools.frame.call import ToolCall
@@ -14,21 +15,23 @@ from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.options import Option
 
+if TYPE_CHECKING:
+    from kafkalab.engine.server.node_spec import NodeSpec
+
+DAEMON: Final = Option("daemon", "Run in the background, with the output in a file; also -daemon.")
+
 
 def _start(call: ToolCall) -> int:
     from kafkalab.engine.cluster.errors import HostError
     from kafkalab.engine.cluster.plan.settings import read_settings
-    from kafkalab.engine.cluster.processes.log_format import log_to_stderr
     from kafkalab.engine.cluster.single_node import NotFormatted, single_node_spec
-    from kafkalab.tools.servers import daemon, foreground
 
     if not call.words:
         raise UsageError(f"USAGE: {call.program} [-daemon] server.properties [--override property=value]*")
     file, *others = call.words
     if others:
         raise UsageError(f"Found non argument parameters: {len(others)}", hint="Each setting needs an --override of its own before it.")
-    log_to_stderr()
-    logging.getLogger("kafkalab").setLevel(logging.INFO)
+    log_as_server()
     try:
         spec = single_node_spec(read_settings(call.texts("override"), Path(file), owned_keys=()))
     except NotFormatted as e:
@@ -36,12 +39,27 @@ def _start(call: ToolCall) -> int:
         raise ToolError(str(e), hint=f"{hint} (kafka-storage.sh random-uuid makes an ID).") from e
     except (ConfigError, HostError) as e:
         raise ToolError(str(e)) from e
+    return run_server(call, spec, ["server-start", *(f"--override={pair}" for pair in call.texts("override")), "--", file])
+
+
+def log_as_server() -> None:
+    """Send the log to standard error, with the events of the node."""
+    from kafkalab.engine.cluster.processes.log_format import log_to_stderr
+
+    log_to_stderr()
+    logging.getLogger("kafkalab").setLevel(logging.INFO)
+
+
+def run_server(call: ToolCall, spec: NodeSpec, words: Sequence[str]) -> int:
+    """Run a node to its end, or with ``-daemon`` start ``kafkalab`` with these words in the background. Returns the exit status."""
+    from kafkalab.tools.servers import daemon, foreground
+
     foreground.warn_of_settings(spec)
     if not call.has("daemon"):
         return foreground.run_node(spec, lambda line: _say(call, line))
-    output = daemon.output_file(spec.node_id)
-    daemon.start_daemon([*(f"--override={pair}" for pair in call.texts("override")), "--", file], output, foreground.node_line_start(spec))
-    call.warn(f"Node {spec.node_id} runs, and logs to {output}. kafka-server-stop.sh stops it.", style=None)
+    output = daemon.output_file(spec.node_id, "zookeeper" if spec.is_zookeeper else "kafkaServer")
+    daemon.start_daemon(words, output, foreground.node_line_start(spec))
+    call.warn(f"Node {spec.node_id} runs, and logs to {output}. {foreground.stop_script(spec)} stops it.", style=None)
     call.data({"node_id": spec.node_id, "output": output})
     return 0
 
@@ -54,7 +72,7 @@ def _say(call: ToolCall, line: str) -> None:
 
 COMMAND: Final = ToolCommand(
     [
-        Option("daemon", "Run in the background, with the output in a file; also -daemon."),
+        DAEMON,
         Option("override", "A setting that replaces the file's; may be repeated.", "KEY=VALUE"),
     ],
     _start,

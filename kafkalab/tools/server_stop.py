@@ -7,6 +7,7 @@ import time
 from collections.abc import Sequence
 from typing import Final
 
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
@@ -19,18 +20,17 @@ _ROLES: Final = ("broker", "controller", "broker,controller")
 
 
 def _stop(call: ToolCall) -> int:
-    running = running_nodes()
+    running = [node for node in running_nodes() if ZOOKEEPER not in node.roles]
     chosen = _chosen(call, running)
     if not chosen:
         call.print("No kafka server to stop")
         listed = ", ".join(f"{node.node_id} ({','.join(sorted(node.roles))})" for node in running)
         call.hint(f"These nodes run: {listed}." if running else "Only nodes that you started with KafkaLab's kafka-server-start.sh count.")
         return 1
-    kills = os.environ.get("SIGNAL", "").upper() in ("KILL", "SIGKILL", "9")
     controllers = [node for node in chosen if "controller" in node.roles]
     # Brokers go first: their controlled shutdown needs the controllers.
-    _end(call, [node for node in chosen if node not in controllers], StopRequest.KILL if kills else StopRequest.IN_ORDER)
-    _end(call, controllers, StopRequest.KILL if kills else StopRequest.WITH_QUORUM if len(controllers) > 1 else StopRequest.IN_ORDER)
+    end_nodes(call, [node for node in chosen if node not in controllers], StopRequest.IN_ORDER)
+    end_nodes(call, controllers, StopRequest.WITH_QUORUM if len(controllers) > 1 else StopRequest.IN_ORDER)
     return 0
 
 
@@ -54,9 +54,11 @@ def _chosen(call: ToolCall, running: Sequence[RunningNode]) -> list[RunningNode]
     return [node for node in running if node.roles == roles]
 
 
-def _end(call: ToolCall, nodes: Sequence[RunningNode], request: StopRequest) -> None:
+def end_nodes(call: ToolCall, nodes: Sequence[RunningNode], request: StopRequest) -> None:
+    """Ask nodes to stop, or to die if the variable ``SIGNAL`` says so, and wait for their end."""
+    kills = os.environ.get("SIGNAL", "").upper() in ("KILL", "SIGKILL", "9")
     for node in nodes:
-        node.ask(request)
+        node.ask(StopRequest.KILL if kills else request)
     deadline = time.monotonic() + WAIT_S
     for node in nodes:
         call.progress(f"Stopping node {node.node_id}")

@@ -42,6 +42,9 @@ TOOLS: Final[Mapping[str, str]] = {
     "transactions": "List, describe and abort transactions.",
     "verifiable-consumer": "Consume in a group, and report each event as JSON.",
     "verifiable-producer": "Write numbered records, and report each outcome as JSON.",
+    "zookeeper-server-start": "Start one ZooKeeper server on the dataDir of its properties.",
+    "zookeeper-server-stop": "Stop servers that zookeeper-server-start has started.",
+    "zookeeper-shell": "List, read, change and watch znodes.",
 }
 """Summaries by name; ``log-dirs`` is Kafka's ``kafka-log-dirs.sh`` and the module ``kafkalab.tools.log_dirs``."""
 
@@ -52,7 +55,12 @@ def load(name: str) -> ToolCommand:
     return command
 
 
+def script_of(name: str) -> str:
+    """The name of a tool's script in Kafka's ``bin`` folder, without its ending."""
+    return name if name.startswith("zookeeper-") else f"kafka-{name}"
+
+
 def tool_of_program(path: str) -> str | None:
     """The tool that a program's path names, such as ``bin/kafka-topics.sh`` or ``Scripts\\kafka-topics.exe``."""
-    match = re.search(r"(?:^|[/\\])kafka-([a-z2-]+)(?:\.sh|\.bat)?(?:\.exe)?$", path.lower())
+    match = re.search(r"(?:^|[/\\])(?:kafka-(?!zookeeper-)|(?=zookeeper-))([a-z2-]+)(?:\.sh|\.bat)?(?:\.exe)?$", path.lower())
     return match[1] if match and match[1] in TOOLS else None

@@ -100,7 +100,7 @@ class ZooKeeperClient:
     """One session at a time. Callbacks are never called from within a request's method.
 
     A watch fires once. Setting the same callback on the same znode again has no effect. Paths are relative to the chroot, which
-    is created if it is missing.
+    is created if it is missing, unless ``makes_chroot`` was cleared.
 
     :param node_id: the node that the client belongs to, for the faults of its links.
     :raises ValueError: when ``connect`` is not a connect string.
@@ -126,6 +126,9 @@ class ZooKeeperClient:
         self._sent: deque[tuple[int, _Call]] = deque()
         # By the field of setWatches that restores them, then by path.
         self._watches: dict[str, dict[str, list[OnWatch]]] = {"data_watches": {}, "exist_watches": {}, "child_watches": {}}
+        self._logins: list[bytes] = []
+        self._on_login_refused: Callable[[], None] = self.abort
+        self.makes_chroot = True
         self.is_connected = False
 
     @property
@@ -211,6 +214,13 @@ class ZooKeeperClient:
         """Let later reads see everything that the ensemble has committed by now."""
         self.request(ZkRequest(OpCode.SYNC, path), done)
 
+    def add_auth(self, scheme: str, secret: bytes | None, on_refused: Callable[[], None]) -> None:
+        """Log in, now and on each later connection. A server that refuses the login ends the client."""
+        self._logins.append(wire.encode_request(wire.AUTH_XID, ZkRequest(OpCode.AUTH, scheme=scheme, data=secret)))
+        self._on_login_refused = on_refused
+        if self._socket is not None and self.is_connected:
+            self._socket.write(self._logins[-1])
+
     def request(self, request: ZkRequest, done: OnReply | None, watch: OnWatch | None = None) -> None:
         """Send any request that has a path, or a multi."""
         if self._is_closed:
@@ -256,10 +266,13 @@ class ZooKeeperClient:
             self._disconnect()
 
     def _handle(self, body: bytes) -> None:
-        xid, zxid, _ = wire.decode_reply_header(body)
+        xid, zxid, error = wire.decode_reply_header(body)
         if xid == wire.EVENT_XID:
             self._fire(wire.decode_event(body))
-        elif xid != wire.PING_XID:
+        elif xid == wire.AUTH_XID and error:
+            self.abort()
+            self._on_login_refused()
+        elif xid not in (wire.PING_XID, wire.AUTH_XID):
             if not self._sent or self._sent[0][0] != xid:
                 raise wire.ZkMalformed(f"the reply {xid} is out of order")
             call = self._sent[0][1]
@@ -300,7 +313,9 @@ class ZooKeeperClient:
         is_new = not self.session_id
         self._session, self.is_connected, self._failures = granted, True, 0
         self._alarm.set(self.session_timeout_ms / 3, self._ping)
-        if is_new:
+        if self._socket is not None and self._logins:
+            self._socket.write(b"".join(self._logins))
+        if is_new and self.makes_chroot:
             parts = self.chroot.split("/")
             for depth in range(2, len(parts) + 1):
                 self._send(_Call(ZkRequest(OpCode.CREATE, "/".join(parts[:depth])), None))

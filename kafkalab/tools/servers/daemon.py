@@ -19,16 +19,16 @@ _CREATION_FLAGS: Final = getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0) | ge
 """On Windows the node gets a hidden console of its own, so that Ctrl+C and the closing of this one do not reach it."""
 
 
-def output_file(node_id: int) -> Path:
+def output_file(node_id: int, stem: str = "kafkaServer") -> Path:
     """Where a node's output goes: as in Kafka if ``LOG_DIR`` is set, and otherwise to a file for each id."""
     folder = os.environ.get("LOG_DIR")
     # On Windows an inherited handle does not append, so nodes that shared a file would overwrite each other's lines.
-    name = "kafkaServer.out" if folder and os.name != "nt" else f"kafkaServer-{node_id}.out"
+    name = f"{stem}.out" if folder and os.name != "nt" else f"{stem}-{node_id}.out"
     return Path(folder or platformdirs.user_log_dir("kafkalab", appauthor=False), name)
 
 
 def start_daemon(words: Sequence[str], output: Path, started: str) -> None:
-    """Run ``kafkalab server-start`` with these words, and return when it has appended a line that begins with ``started``.
+    """Run ``kafkalab`` with these words, and return when it has appended a line that begins with ``started``.
 
     :raises ToolError: when the process ends before that; the message has its last line.
     """
@@ -37,7 +37,7 @@ def start_daemon(words: Sequence[str], output: Path, started: str) -> None:
         with output.open("ab") as log:
             position = log.tell()
             process = subprocess.Popen(
-                [*own_command(), "server-start", *words],
+                [*own_command(), *words],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,

@@ -22,18 +22,20 @@ from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.cluster.processes.session_end import session_end_heard
 from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 from kafkalab.engine.common.config import settings_without_effect, warning_of
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.telemetry.zookeeper import EnsembleKey, EnsembleLevel, ZkBrokerKey, ZkBrokerLevel
 from kafkalab.tools.servers.registry import Registration, StopRequest
 
 _log = logging.getLogger(__name__)
 
 POLL_S: Final = 0.1
 SIGNALS_BEFORE_KILL: Final = 3
-LEADER_QUESTION_S: Final = 1.0
+QUESTION_S: Final = 1.0
 
 
 def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
@@ -50,7 +52,7 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
         session_end_heard(partial(signals.put, 0)),
     ):
         runner.start()
-        threading.Thread(target=_announce, args=(runner, say), name="kafkalab-announce", daemon=True).start()
+        threading.Thread(target=_announce, args=(runner, hub, say), name="kafkalab-announce", daemon=True).start()
         stopping: threading.Thread | None = None
         while runner.is_alive:
             time.sleep(POLL_S)
@@ -66,7 +68,7 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
             if asked is not None and stopping is None:
                 _log.info("stopping")
                 event_log.is_cluster_stopping = asked is StopRequest.WITH_QUORUM
-                stopping = threading.Thread(target=_stop, args=(runner, asked), name="kafkalab-stop", daemon=True)
+                stopping = threading.Thread(target=_stop, args=(runner, hub, asked), name="kafkalab-stop", daemon=True)
                 stopping.start()
     if runner.failure is not None:
         _log.error("node %d has ended: %s", spec.node_id, runner.failure)
@@ -77,6 +79,10 @@ def run_node(spec: NodeSpec, say: Callable[[str], None]) -> int:
 
 def warn_of_settings(spec: NodeSpec) -> None:
     """Log what a cluster's host logs at its start: settings without effect, and listeners that are open to other machines."""
+    if spec.is_zookeeper:
+        if warning := warning_of_reach(ClusterPlan("", (_plan_of(spec),))):
+            _log.warning("%s To keep them out, leave out clientPortAddress.", warning)
+        return
     if unheeded := settings_without_effect(spec.config):
         _log.warning(warning_of(unheeded))
     protocols = {one.name: protocol_in(spec.config["listener.security.protocol.map"], one.name).name for one in spec.endpoints}
@@ -89,6 +95,11 @@ def node_line_start(spec: NodeSpec) -> str:
     return f"NODE {_plan_of(spec).role} {spec.node_id} "
 
 
+def stop_script(spec: NodeSpec) -> str:
+    """The tool that stops this kind of node."""
+    return "zookeeper-server-stop.sh" if spec.is_zookeeper else "kafka-server-stop.sh"
+
+
 def _plan_of(spec: NodeSpec) -> NodePlan:
     return NodePlan(spec.node_id, spec.roles, spec.endpoints)
 
@@ -98,7 +109,7 @@ def _registered(spec: NodeSpec) -> Iterator[Callable[[], StopRequest | None]]:
     try:
         registration = Registration(spec.node_id, spec.roles)
     except OSError as e:
-        _log.warning("kafka-server-stop.sh will not find this node: %s cannot be written (%s)", e.filename, e.strerror)
+        _log.warning("%s will not find this node: %s cannot be written (%s)", stop_script(spec), e.filename, e.strerror)
         registration = None
     if registration is None:
         yield lambda: None
@@ -107,25 +118,48 @@ def _registered(spec: NodeSpec) -> Iterator[Callable[[], StopRequest | None]]:
             yield registration.request
 
 
-def _announce(runner: NodeRunner, say: Callable[[str], None]) -> None:
+def _announce(runner: NodeRunner, hub: TelemetryHub, say: Callable[[str], None]) -> None:
     spec, address = runner.spec, _plan_of(runner.spec).address
     try:
         runner.wait_ready(threading.TIMEOUT_MAX)
     except NodeFailed:
         return  # The main thread logs the reason.
     say(f"{node_line_start(spec)}{address} pid={os.getpid()}")
-    # A broker accepts connections once the controller has unfenced it.
-    while not accepts_connections(*spec.endpoints[0].local_address):
+    while not _is_serving(runner, hub):
         if not runner.is_alive:
             return
         time.sleep(POLL_S)
-    # Scripts wait for these words of Kafka's.
-    _log.info("[KafkaRaftServer nodeId=%d] Kafka Server started (kafka.server.KafkaRaftServer)", spec.node_id)
-    say(f"READY {'bootstrap' if spec.broker_endpoints else 'controller'}={address}")
+    # Scripts wait for these words of Kafka's and ZooKeeper's.
+    if spec.is_zookeeper:
+        _log.info("binding to port /%s", address)
+    elif _is_zookeeper_broker(spec):
+        _log.info("[KafkaServer id=%d] started (kafka.server.KafkaServer)", spec.node_id)
+    else:
+        _log.info("[KafkaRaftServer nodeId=%d] Kafka Server started (kafka.server.KafkaRaftServer)", spec.node_id)
+    say(f"READY {'bootstrap' if spec.broker_endpoints else _plan_of(spec).role}={address}")
 
 
-def _stop(runner: NodeRunner, request: StopRequest) -> None:
-    has_controller = False
+def _is_zookeeper_broker(spec: NodeSpec) -> bool:
+    return bool(spec.broker_endpoints) and spec.mode is not MetadataMode.KRAFT
+
+
+def _is_serving(runner: NodeRunner, hub: TelemetryHub) -> bool:
+    spec = runner.spec
+    if spec.is_zookeeper:
+        level = hub.levels().get(EnsembleKey(spec.node_id))
+        return isinstance(level, EnsembleLevel) and level.state in ("following", "leading")
+    if not _is_zookeeper_broker(spec):
+        # A KRaft broker accepts connections once the controller has unfenced it.
+        return accepts_connections(*spec.endpoints[0].local_address)
     with suppress(TimeoutError):
-        has_controller = runner.visit(lambda node: node.raft is not None and node.raft.leader_id >= 0, LEADER_QUESTION_S)
+        return bool(runner.visit(lambda node: spec.node_id in node.image.brokers, QUESTION_S))
+    return False
+
+
+def _stop(runner: NodeRunner, hub: TelemetryHub, request: StopRequest) -> None:
+    level = hub.levels().get(ZkBrokerKey(runner.spec.node_id))
+    has_controller = isinstance(level, ZkBrokerLevel) and level.is_connected and level.controller_id >= 0
+    if not (runner.spec.is_zookeeper or _is_zookeeper_broker(runner.spec)):
+        with suppress(TimeoutError):
+            has_controller = runner.visit(lambda node: node.raft is not None and node.raft.leader_id >= 0, QUESTION_S)
     runner.stop(STOP_TIMEOUT_S if has_controller and request is StopRequest.IN_ORDER else QUICK_STOP_TIMEOUT_S)

@@ -209,7 +209,7 @@ def test_a_wrong_choice_stops_nothing(words: str, expected: str) -> None:
 
 
 def test_every_tool_has_the_class_that_kafka_runs() -> None:
-    assert set(CLASSES.values()) == TOOLS.keys() - {"run-class", "server-stop"}
+    assert set(CLASSES.values()) == TOOLS.keys() - {"run-class", "server-stop", "zookeeper-server-stop"}
     assert all(CLASSES[java.rpartition(".")[2]] == name for name, java in MAIN_CLASSES.items() if name in TOOLS)
 
 

@@ -1,0 +1,32 @@
+"""``zookeeper-server-stop.sh``: stops the servers that ``zookeeper-server-start.sh`` has started, and waits for their end."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
+from kafkalab.tools.frame.options import Option
+from kafkalab.tools.server_stop import end_nodes
+from kafkalab.tools.servers.registry import StopRequest, running_nodes
+
+
+def _stop(call: ToolCall) -> int:
+    chosen = [node for node in running_nodes() if ZOOKEEPER in node.roles and call.number("node-id") in (None, node.node_id)]
+    if not chosen:
+        call.print("No zookeeper server to stop")
+        call.hint("Only servers that you started with KafkaLab's zookeeper-server-start.sh count.")
+        return 1
+    end_nodes(call, chosen, StopRequest.IN_ORDER)
+    return 0
+
+
+COMMAND: Final = ToolCommand(
+    [Option("node-id", "Only the server with this myid.", "ID")],
+    _stop,
+    report=report_message,
+    takes_words=True,
+    needs_arguments=False,
+    examples=["", "--node-id=2"],
+)

@@ -1,0 +1,266 @@
+"""The shell's commands on znodes, with the output and the messages of ZooKeeper 3.8's own shell."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from kafkalab.engine.zookeeper import wire
+from kafkalab.engine.zookeeper.client import is_znode_name
+from kafkalab.engine.zookeeper.wire import OpCode, ZkCode, ZkReply, ZkRequest, ZnodeAcl, ZnodeStat
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.java import parse_int
+from kafkalab.tools.zookeeper_shell.session import ShellSession
+
+_PERMISSIONS: Final = {"c": wire.MAY_CREATE, "d": wire.MAY_DELETE, "r": wire.MAY_READ, "w": wire.MAY_WRITE, "a": wire.MAY_ADMIN}
+_REFUSALS: Final[Mapping[int, str]] = {
+    ZkCode.NO_NODE: "Node does not exist: ",
+    ZkCode.NO_CHILDREN_FOR_EPHEMERALS: "Ephemerals cannot have children: ",
+    ZkCode.NODE_EXISTS: "Node already exists: ",
+    ZkCode.NOT_EMPTY: "Node not empty: ",
+    ZkCode.INVALID_ACL: "Acl is not valid : ",
+    ZkCode.NO_AUTH: "Insufficient permission : ",
+    ZkCode.BAD_ARGUMENTS: "Arguments are not valid : ",
+    ZkCode.BAD_VERSION: "version No is not valid : ",
+    ZkCode.CONNECTION_LOSS: "KeeperErrorCode = ConnectionLoss for ",
+    ZkCode.SESSION_EXPIRED: "KeeperErrorCode = Session expired for ",
+    ZkCode.AUTH_FAILED: "KeeperErrorCode = AuthFailed for ",
+    ZkCode.UNIMPLEMENTED: "KeeperErrorCode = Unimplemented for ",
+}
+_WITH_VALUE: Final = "vb"
+"""The options that a number follows."""
+
+
+class ZnodeCall:
+    """One command with its options. ``words`` are its other arguments, of which the first is a path."""
+
+    def __init__(self, call: ToolCall, session: ShellSession, options: Mapping[str, int], words: Sequence[str]) -> None:
+        self.call = call
+        self.session = session
+        self.options = options
+        self.words = words
+
+    @property
+    def version(self) -> int:
+        return self.options.get("v", wire.ANY_VERSION)
+
+    def ask(self, op: OpCode, path: str | None = None, *, passed_over: int = ZkCode.OK, **fields: object) -> ZkReply:
+        """Send a request for the command's path or another one.
+
+        :raises ToolError: for any error but ``passed_over``.
+        """
+        path = self.words[0] if path is None else path
+        reply = self.session.ask(ZkRequest(op, path, watch="w" in self.options, **fields))  # type: ignore[arg-type]
+        if reply.error in (ZkCode.OK, passed_over):
+            return reply
+        hint = None
+        if reply.error == ZkCode.CONNECTION_LOSS:
+            hint = f"No ZooKeeper server with a quorum has answered at {self.session.connect}. Its port is usually 2181, not a broker's."
+        raise ToolError(_REFUSALS.get(reply.error, f"KeeperErrorCode = {reply.error} for ") + path, hint=hint)
+
+    def subtree(self) -> Iterator[str]:
+        """The command's path and all below it: the children of a znode, then the subtree of each."""
+        self.ask(OpCode.GET_DATA)
+        yield self.words[0]
+        waiting = [self.words[0]]
+        while waiting:
+            parent = waiting.pop()
+            names = self.ask(OpCode.GET_CHILDREN, parent, passed_over=ZkCode.NO_NODE).children
+            children = [f"{parent.rstrip('/')}/{name}" for name in sorted(names)]
+            yield from children
+            waiting += reversed(children)
+
+    def print_stat(self, stat: ZnodeStat | None, *, always: bool = False) -> None:
+        """Print it if ``-s`` is given."""
+        if stat is None or not (always or "s" in self.options):
+            return
+        fields = {
+            "cZxid": _hex(stat.czxid),
+            "ctime": _date(stat.ctime),
+            "mZxid": _hex(stat.mzxid),
+            "mtime": _date(stat.mtime),
+            "pZxid": _hex(stat.pzxid),
+            "cversion": stat.cversion,
+            "dataVersion": stat.version,
+            "aclVersion": stat.aversion,
+            "ephemeralOwner": _hex(stat.ephemeral_owner),
+            "dataLength": stat.data_length,
+            "numChildren": stat.num_children,
+        }
+        self.call.print("\n".join(f"{name} = {value}" for name, value in fields.items()), stat._asdict())
+
+
+def _hex(number: int) -> str:
+    return hex(number % 2**64)
+
+
+def _date(ms: int) -> str:
+    return time.strftime("%a %b %d %H:%M:%S %Z %Y", time.localtime(ms // 1000))
+
+
+def _acls(text: str) -> tuple[ZnodeAcl, ...]:
+    """ZooKeeper's shell skips a wrong entry and applies the others, which can lock the user out. This one refuses the list."""
+    acls = []
+    for entry in text.split(","):
+        scheme, _, rest = entry.partition(":")
+        identity, colon, letters = rest.rpartition(":")
+        if not colon:
+            raise ToolError(f"{entry} does not have the form scheme:id:perm")
+        for letter in sorted(set(letters) - _PERMISSIONS.keys()):
+            raise ToolError(f"Unknown perm type: {letter}")
+        acls.append(ZnodeAcl(sum(_PERMISSIONS[letter] for letter in set(letters)), scheme, identity))
+    return tuple(acls)
+
+
+def _ls(one: ZnodeCall) -> None:
+    if "R" in one.options:
+        for path in one.subtree():
+            one.call.print(path, {"path": path})
+        return
+    reply = one.ask(OpCode.GET_CHILDREN2)
+    one.call.print(f"[{', '.join(sorted(reply.children))}]", {"children": sorted(reply.children)})
+    one.print_stat(reply.stat)
+
+
+def _get(one: ZnodeCall) -> None:
+    reply = one.ask(OpCode.GET_DATA)
+    text = None if reply.data is None else reply.data.decode(errors="replace")
+    one.call.print("null" if text is None else text, {"data": text})
+    one.print_stat(reply.stat)
+
+
+def _stat(one: ZnodeCall) -> None:
+    one.print_stat(one.ask(OpCode.EXISTS).stat, always=True)
+
+
+def _create(one: ZnodeCall) -> None:
+    _, data, acls = (*one.words, None, None)[:3]
+    flags = wire.EPHEMERAL * ("e" in one.options) | wire.SEQUENTIAL * ("s" in one.options)
+    reply = one.ask(OpCode.CREATE, data=None if data is None else as_bytes(data), acls=_acls(acls) if acls else wire.OPEN_ACL, flags=flags)
+    one.call.warn(f"Created {reply.path}", style=None)
+    one.call.data({"path": reply.path})
+
+
+def _set(one: ZnodeCall) -> None:
+    one.print_stat(one.ask(OpCode.SET_DATA, data=as_bytes(one.words[1]), version=one.version).stat)
+
+
+def _delete(one: ZnodeCall) -> None:
+    one.ask(OpCode.DELETE, version=one.version)
+
+
+def _delete_all(one: ZnodeCall) -> None:
+    if one.words[0] == "/":
+        raise ToolError("Arguments are not valid : /", hint="The root cannot be deleted. Name the znodes below it one by one.")
+    for path in reversed(list(one.subtree())):
+        one.ask(OpCode.DELETE, path, passed_over=ZkCode.NO_NODE)
+
+
+def _get_acl(one: ZnodeCall) -> None:
+    reply = one.ask(OpCode.GET_ACL)
+    for acl in reply.acls:
+        letters = "".join(letter for letter, bit in _PERMISSIONS.items() if acl.permissions & bit)
+        one.call.print(f"'{acl.scheme},'{acl.id}\n: {letters}", {"scheme": acl.scheme, "id": acl.id, "permissions": letters})
+    one.print_stat(reply.stat)
+
+
+def _set_acl(one: ZnodeCall) -> None:
+    acls = _acls(one.words[1])
+    # All paths first: the new list may not let this session read.
+    for path in list(one.subtree()) if "R" in one.options else one.words[:1]:
+        one.print_stat(one.ask(OpCode.SET_ACL, path, acls=acls, version=one.version).stat)
+
+
+def _sync(one: ZnodeCall) -> None:
+    one.ask(OpCode.SYNC)
+    one.call.print("Sync is OK")
+
+
+def _count(one: ZnodeCall) -> None:
+    number = one.ask(OpCode.GET_ALL_CHILDREN_NUMBER).number
+    one.call.print(str(number), {"number": number})
+
+
+def _ephemerals(one: ZnodeCall) -> None:
+    paths = one.ask(OpCode.GET_EPHEMERALS, one.words[0] if one.words else "/").children
+    one.call.print(f"[{', '.join(paths)}]", {"paths": paths})
+
+
+def _who_am_i(one: ZnodeCall) -> None:
+    identities = one.ask(OpCode.WHO_AM_I, "/").identities
+    one.call.layout("Auth scheme: User", style=None)
+    for scheme, user in identities:
+        one.call.print(f"{scheme}: {user}", {"scheme": scheme, "user": user})
+
+
+def as_bytes(word: str) -> bytes:
+    """A word as UTF-8; bytes of a command line that are no text stay as they were."""
+    return word.encode(errors="surrogateescape")
+
+
+class ZnodeCommand(NamedTuple):
+    """A command by its usage line, which names its options."""
+
+    usage: str
+    run: Callable[[ZnodeCall], None]
+    words_min: int = 1
+    words_max: int = 1
+
+
+ZNODE_COMMANDS: Final = {
+    "create": ZnodeCommand("[-s] [-e] path [data] [acl]", _create, 1, 3),
+    "delete": ZnodeCommand("[-v version] path", _delete),
+    "deleteall": ZnodeCommand("path [-b batch size]", _delete_all),
+    "get": ZnodeCommand("[-s] [-w] path", _get),
+    "getAcl": ZnodeCommand("[-s] path", _get_acl),
+    "getAllChildrenNumber": ZnodeCommand("path", _count),
+    "getEphemerals": ZnodeCommand("path", _ephemerals, 0),
+    "ls": ZnodeCommand("[-s] [-w] [-R] path", _ls),
+    "set": ZnodeCommand("[-s] [-v version] path data", _set, 2, 2),
+    "setAcl": ZnodeCommand("[-s] [-v version] [-R] path acl", _set_acl, 2, 2),
+    "stat": ZnodeCommand("[-w] path", _stat),
+    "sync": ZnodeCommand("path", _sync),
+    "whoami": ZnodeCommand("", _who_am_i, 0, 0),
+}
+
+
+def read_command(call: ToolCall, session: ShellSession, name: str, arguments: Sequence[str]) -> ZnodeCall:
+    """Parse the arguments of a command.
+
+    :raises ToolError: when the command does not take them.
+    """
+    command, rest = ZNODE_COMMANDS[name], list(arguments)
+    options: dict[str, int] = {}
+    words = []
+    while rest:
+        word = rest.pop(0)
+        if not (word.startswith("-") and word[1:].isalpha()):
+            words.append(word)
+            continue
+        for letter in word[1:]:
+            if f"[-{letter}" not in command.usage:
+                raise ToolError(f"Unrecognized option: {word}", hint=f"{name} {command.usage}")
+            if letter in _WITH_VALUE and not rest:
+                raise ToolError(f"Missing argument for option: {letter}")
+            options[letter] = parse_int(rest.pop(0)) if letter in _WITH_VALUE else 1
+    if "[-w]" in command.usage and len(words) == 2:
+        # The form of ZooKeeper 3.4, which many tutorials show.
+        call.warn(f"'{name} path [watch]' has been deprecated. Please use '{name} {command.usage}' instead.", style=None)
+        options["w"] = len(words.pop())
+    if not command.words_min <= len(words) <= command.words_max:
+        hint = "Put quotes around data with blanks." if name in ("create", "set") and len(words) > command.words_max else None
+        raise ToolError(f"{name} {command.usage}", hint=hint)
+    if words:
+        _check_path(words[0] + "0" * (name == "create" and "s" in options))
+    return ZnodeCall(call, session, options, words)
+
+
+def _check_path(path: str) -> None:
+    if not path.startswith("/"):
+        raise ToolError("Path must start with / character")
+    if path != "/" and path.endswith("/"):
+        raise ToolError("Path must not end with / character")
+    if path != "/" and not all(map(is_znode_name, path[1:].split("/"))):
+        raise ToolError(f'Invalid path string "{path}"', hint="No part of a path may be empty, . or .., or have control characters.")
