@@ -12,7 +12,7 @@ from kafkalab.cli.derived_listeners import has_listeners, lacks_listeners, with_
 from kafkalab.engine.cluster.new_topics import parse_topics
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
-from kafkalab.engine.cluster.plan.settings import read_settings
+from kafkalab.engine.cluster.plan.settings import OWNED_KEYS, OWNED_ON_ZOOKEEPER, ZOOKEEPER_KEYS, read_settings
 from kafkalab.engine.common.config import parse_key_value, read_properties
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE
@@ -29,7 +29,10 @@ def with_settings(
     :raises HostError: when a host is not allowed.
     :raises ValueError: when a topic has another form.
     """
-    config = read_settings(pairs, config_file)
+    if options.zookeeper:
+        config = read_settings(pairs, config_file, owned_keys=OWNED_KEYS | OWNED_ON_ZOOKEEPER, zookeeper_keys=ZOOKEEPER_KEYS)
+    else:
+        config = read_settings(pairs, config_file)
     topics = parse_topics(topic_texts)
     if config_file is not None and options.data_dir is None:
         _warn_of_unused_folder(config_file)

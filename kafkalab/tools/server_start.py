@@ -9,7 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, ConfigError
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError
@@ -33,7 +33,7 @@ def _start(call: ToolCall) -> int:
         raise UsageError(f"Found non argument parameters: {len(others)}", hint="Each setting needs an --override of its own before it.")
     log_as_server()
     try:
-        spec = single_node_spec(read_settings(call.texts("override"), Path(file), owned_keys=()))
+        spec = single_node_spec(read_settings(call.texts("override"), Path(file), owned_keys=(), zookeeper_keys=ZOOKEEPER_CONFIGS))
     except NotFormatted as e:
         hint = f"Format log.dirs first; for a single node: kafka-storage.sh format --standalone -t ID -c {file}"
         raise ToolError(str(e), hint=f"{hint} (kafka-storage.sh random-uuid makes an ID).") from e

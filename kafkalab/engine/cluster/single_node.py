@@ -1,10 +1,12 @@
 """One node by its own ``server.properties``, as Apache Kafka starts it.
 
 No host plans ids, ports or folders for it: the settings name them, the directories must be formatted, and all defaults are Kafka's.
+A node with ``zookeeper.connect`` and without ``process.roles`` is a broker on ZooKeeper, as in Kafka 3.9; it formats its own directories.
 """
 
 from __future__ import annotations
 
+import logging
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -35,15 +37,20 @@ from kafkalab.engine.cluster.plan.listeners import (
 )
 from kafkalab.engine.cluster.plan.ports import PORT_MAX, free_ports
 from kafkalab.engine.cluster.plan.settings import OWNED_KEYS
-from kafkalab.engine.common.config import BrokerConfig, ConfigError, refuse_promises_of_safety
+from kafkalab.engine.common.config import ZOOKEEPER_CONFIGS, BrokerConfig, ConfigError, refuse_promises_of_safety
 from kafkalab.engine.common.config.providers import fill_variables
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, LOCALHOST, Address, Endpoint
 from kafkalab.engine.common.ids import ZERO_UUID
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.node_spec import NodeSpec
 
+_log = logging.getLogger(__name__)
+
+CONNECT: Final = "zookeeper.connect"
+MIGRATES: Final = "zookeeper.metadata.migration.enable"
 VOTERS: Final = "controller.quorum.voters"
 BOOTSTRAP_SERVERS: Final = "controller.quorum.bootstrap.servers"
 _ADDRESS: Final = re.compile(r"(?:(?P<id>\d{1,10})@)?(?:\w+://)?\[?(?P<host>[\w.%:-]+?)\]?:(?P<port>\d{1,5})", re.ASCII)
@@ -64,12 +71,12 @@ def single_node_spec(settings: Mapping[str, str]) -> NodeSpec:
     :raises ConfigError: when a setting is missing or not allowed.
     :raises HostError: when a directory is not formatted, or is another node's.
     """
-    settings = fill_variables(settings)
+    settings = fill_variables(_without_stray_keys(settings))
     config = BrokerConfig(settings)
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in settings)
-    roles, node_id = _roles(config), _node_id(config)
-    voters, bootstrap_servers = _quorum(config, roles, node_id)
-    if not config.get_list(OF_CONTROLLERS):
+    mode, roles, node_id = _mode(config), _roles(config), _node_id(config)
+    voters, bootstrap_servers = ({}, ()) if mode is MetadataMode.ZOOKEEPER else _quorum(config, roles, node_id)
+    if mode is not MetadataMode.ZOOKEEPER and not config.get_list(OF_CONTROLLERS):
         raise _missing(OF_CONTROLLERS, "CONTROLLER")
     alias = controller_names(settings)[0]
     endpoints, protocols = _listeners(settings, roles, alias, voters.get(node_id))
@@ -82,7 +89,7 @@ def single_node_spec(settings: Mapping[str, str]) -> NodeSpec:
         node_id=node_id,
         roles=roles,
         data_dir=directories[0].absolute(),
-        cluster_id=_cluster_id(directories, node_id),
+        cluster_id="" if BROKER in roles and mode is not MetadataMode.KRAFT else _cluster_id(directories, node_id),
         host=endpoints[0].host,
         broker_port=endpoints[0].port if BROKER in roles else None,
         controller_port=None if controller is None else controller.port,
@@ -94,7 +101,37 @@ def single_node_spec(settings: Mapping[str, str]) -> NodeSpec:
         inter_broker_listener=_inter_broker(settings, endpoints) if BROKER in roles else PLAINTEXT,
         quorum_listener=alias,
         quorum_address=None if controller is None else controller.advertised,
+        mode=mode,
+        zookeeper_connect=_zookeeper_connect(config) if mode is not MetadataMode.KRAFT else "",
     )
+
+
+def _without_stray_keys(settings: Mapping[str, str]) -> Mapping[str, str]:
+    """A KRaft node that does not migrate has no use for the settings of ZooKeeper mode, which old files often keep."""
+    has_roles, migrates = settings.get("process.roles", "").strip(), settings.get(MIGRATES, "").strip().lower() == "true"
+    if not has_roles or (migrates and has_roles == CONTROLLER):
+        return settings
+    if stray := sorted(settings.keys() & ZOOKEEPER_CONFIGS.keys()):
+        _log.warning("passed over %s: with process.roles=%s the node does not use ZooKeeper", ", ".join(stray), has_roles)
+    return {key: value for key, value in settings.items() if key not in stray}
+
+
+def _mode(config: BrokerConfig) -> MetadataMode:
+    if config.get_boolean(MIGRATES):
+        return MetadataMode.MIGRATING
+    return MetadataMode.ZOOKEEPER if config.get_string(CONNECT) else MetadataMode.KRAFT
+
+
+def _zookeeper_connect(config: BrokerConfig) -> str:
+    from kafkalab.engine.zookeeper.client import parse_connect_string
+
+    if not (connect := config.get_string(CONNECT)):
+        raise _missing(CONNECT, "ZooKeeper's addresses, such as localhost:2181")
+    try:
+        parse_connect_string(connect)
+    except ValueError as e:
+        raise ConfigError(CONNECT, connect, f"{e}.") from e
+    return connect
 
 
 def _missing(key: str, example: str) -> ConfigError:
@@ -102,9 +139,11 @@ def _missing(key: str, example: str) -> ConfigError:
 
 
 def _roles(config: BrokerConfig) -> frozenset[str]:
-    if not (roles := frozenset(config.get_list("process.roles"))):
-        raise _missing("process.roles", "broker, controller or broker,controller: Kafka 4 has no ZooKeeper")
-    return roles
+    if roles := frozenset(config.get_list("process.roles")):
+        return roles
+    if not config.get_string(CONNECT):
+        raise _missing("process.roles", f"broker, controller or broker,controller; or set {CONNECT} for a broker on ZooKeeper")
+    return frozenset({BROKER})
 
 
 def _node_id(config: BrokerConfig) -> int:
@@ -112,7 +151,7 @@ def _node_id(config: BrokerConfig) -> int:
     if len(ids) > 1:
         raise ConfigError("node.id", None, "You must set `node.id` to the same value as `broker.id`.")
     if not ids or min(ids) < 0:
-        raise _missing("node.id", "a number from 0 on")
+        raise _missing("node.id" if config.get_list("process.roles") else "broker.id", "a number from 0 on")
     return ids.pop()
 
 
@@ -149,7 +188,7 @@ def _listeners(
     for role, named, kind in ((CONTROLLER, controllers, "in"), (BROKER, brokers, "outside")):
         if bool(named) != (role in roles):
             rule = f"{LISTENERS} must have {'no' if named else 'a'} listener whose name is {kind} {OF_CONTROLLERS}"
-            raise ConfigError(LISTENERS, None, f"With process.roles={settings['process.roles']}, {rule}.")
+            raise ConfigError(LISTENERS, None, f"With process.roles={settings.get('process.roles', '')}, {rule}.")
     told = advertised_addresses(settings, [*brokers, *controllers])
     if told is not None and BROKER in roles and told.keys().isdisjoint(one.name for one in brokers):
         raise ConfigError(LISTENERS, None, "There must be at least one broker advertised listener.")
@@ -190,7 +229,7 @@ def _cluster_id(directories: Sequence[Path], node_id: int) -> str:
             raise NotFormatted("No readable meta.properties files found.")
         if empty:
             raise NotFormatted(f"No `meta.properties` found in {empty[0]} (have you run `kafka-storage.sh` to format the directory?)")
-        meta = MetaProperties.read(directories[0] / META_PROPERTIES_FILE, make_id=lambda: ZERO_UUID)
+        meta = MetaProperties.read(directories[0] / META_PROPERTIES_FILE, make_id=lambda: ZERO_UUID, any_version=True)
     except StorageError as e:
         raise HostError(str(e)) from e
     except OSError as e:

@@ -19,6 +19,9 @@ _OF_LOG_DIRECTORY: Final = re.compile(
     r"(meta\.properties|bootstrap\.checkpoint|\.lock|\.kafka_cleanshutdown|(recovery-point|log-start|cleaner|replication)-offset-checkpoint)"
     r"(\.tmp|\.part)?"
 )
+_ZOOKEEPER_DIRECTORY: Final = "zab-1"
+_OF_ZOOKEEPER: Final = re.compile(r"(epochs|(log|snapshot)\.[0-9a-f]{16})(\.tmp|\.part)?")
+"""The names of ``zookeeper/zab/history.py``, which a KRaft cluster does not import."""
 
 
 def paths_of_node(folder: Path) -> Iterator[Path]:
@@ -32,7 +35,8 @@ def paths_of_node(folder: Path) -> Iterator[Path]:
         if _is_file(path, _OF_LOG_DIRECTORY):
             yield path
         elif _PARTITION_DIRECTORY.fullmatch(path.name) and _is_real_directory(path):
-            yield from (file for file in sorted(path.iterdir()) if _is_file(file, PARTITION_FILE))
+            is_of_zookeeper = path.name == _ZOOKEEPER_DIRECTORY and folder.name.startswith("zookeeper-")
+            yield from (file for file in sorted(path.iterdir()) if _is_file(file, _OF_ZOOKEEPER if is_of_zookeeper else PARTITION_FILE))
             # "dir-1" is a log directory, or partition 1 of a topic "dir".
             yield from paths_of_node(path) if _LOG_DIRECTORY.fullmatch(path.name) else (path,)
     yield folder

@@ -8,8 +8,9 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.cluster.plan.ensemble import SERVER_DEFAULTS, SERVER_KEYS
-from kafkalab.engine.cluster.plan.listeners import LISTENER_KEYS, LISTENERS
+from kafkalab.engine.cluster.plan.listeners import AUTHORIZER, LISTENER_KEYS, LISTENERS
 from kafkalab.engine.common.config import (
+    ZOOKEEPER_CONFIGS,
     BrokerConfig,
     ConfigError,
     Property,
@@ -21,6 +22,7 @@ from kafkalab.engine.common.config import (
     read_properties,
     refuse_promises_of_safety,
 )
+from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.providers import fill_variables, has_variable, is_provider_setting
 
 _log = logging.getLogger(__name__)
@@ -45,6 +47,9 @@ OWNED_KEYS: Final = frozenset(
     }
 )
 """The identity and the directories of a node, which the host sets."""
+OWNED_ON_ZOOKEEPER: Final = frozenset({"zookeeper.connect", "zookeeper.metadata.migration.enable"})
+ZOOKEEPER_KEYS: Final = frozenset({*ZOOKEEPER_CONFIGS, *SERVER_KEYS})
+"""A KRaft cluster treats these as unknown settings."""
 
 
 def lab_defaults(brokers: int) -> dict[str, str]:
@@ -71,25 +76,39 @@ def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool
     :raises ConfigError: when a key is unknown or reserved for the host, or a value is not allowed or asks for security that
         KafkaLab does not provide.
     """
-    for key in sorted(OWNED_KEYS & config.keys()):
+    for key in () if on_zookeeper else sorted(ZOOKEEPER_KEYS & config.keys()):
+        raise ConfigError(key, config[key], f"{key} is a setting of ZooKeeper mode, which --zookeeper 3 starts")
+    for key in sorted((OWNED_KEYS | OWNED_ON_ZOOKEEPER) & config.keys()):
         raise ConfigError(key, config[key], f"{key} cannot be set: KafkaLab gives each node its own")
     config = fill_variables(config)
+    if not on_zookeeper and config.get(AUTHORIZER, "").strip() == ACL_AUTHORIZER:
+        raise ConfigError(AUTHORIZER, ACL_AUTHORIZER, f"{ACL_AUTHORIZER} needs ZooKeeper: set {AUTHORIZER}={STANDARD_AUTHORIZER}")
     # Listeners are planned for all nodes together, and each node gets its own.
     elsewhere = LISTENER_KEYS | SERVER_KEYS if on_zookeeper else LISTENER_KEYS
     settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in elsewhere}}
-    BrokerConfig(settings)
+    session_ms = BrokerConfig(settings).get_int("broker.session.timeout.ms")
+    if on_zookeeper:
+        # Kafka's default is twice as long. With one timeout, the failovers of the two modes can be compared.
+        settings.setdefault("zookeeper.session.timeout.ms", str(session_ms))
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)
     return settings
 
 
-def read_settings(pairs: Iterable[str], config_file: Path | None, *, owned_keys: Collection[str] = OWNED_KEYS) -> dict[str, str]:
+def read_settings(
+    pairs: Iterable[str], config_file: Path | None, *, owned_keys: Collection[str] = OWNED_KEYS, zookeeper_keys: Collection[str] = ()
+) -> dict[str, str]:
     """The settings of a command line: a ``server.properties``, and ``KEY=VALUE`` pairs that override it.
 
     :param owned_keys: skipped in the file. Empty for a node that starts by itself, without a host.
+    :param zookeeper_keys: the settings of ZooKeeper mode that are taken from the file. They are not checked here.
     :raises ConfigError: when the file or a pair cannot be read, or a value in the file is not allowed and not overridden.
     """
     given = dict(parse_key_value(pair) for pair in pairs)
-    return given if config_file is None else {**settings_in(config_file, read_properties(config_file), given, owned_keys), **given}
+    if config_file is None:
+        return given
+    found = list(read_properties(config_file))
+    kept = {one.key: one.value for one in found if one.key in zookeeper_keys and one.key not in owned_keys}
+    return {**settings_in(config_file, (one for one in found if one.key not in kept), given, owned_keys), **kept, **given}
 
 
 def settings_in(path: Path, found: Iterable[Property], replaced: Collection[str], owned_keys: Collection[str]) -> dict[str, str]:
@@ -105,7 +124,7 @@ def settings_in(path: Path, found: Iterable[Property], replaced: Collection[str]
     for setting in found:
         if setting.key in owned_keys:
             owned.add(setting.key)
-        elif find_definition(setting.key) is not None or is_provider_setting(setting.key):
+        elif (find_definition(setting.key) is not None and setting.key not in ZOOKEEPER_KEYS) or is_provider_setting(setting.key):
             settings[setting.key] = setting
         elif len(unknown) < UNKNOWN_KEYS_NAMED_MAX:
             unknown[setting.key] = None

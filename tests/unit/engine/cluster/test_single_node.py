@@ -78,7 +78,7 @@ def test_variables_are_filled_in(monkeypatch: pytest.MonkeyPatch) -> None:
         ({"node.id": "2"}, "Stored node id 1 doesn't match previous node id 2"),
         ({"node.id": None}, '"node.id"'),
         ({"broker.id": "2"}, "same value as `broker.id`"),
-        ({"process.roles": None}, "no ZooKeeper"),
+        ({"process.roles": None}, "or set zookeeper.connect"),
         ({"process.roles": "boss"}, "process.roles"),
         ({"process.roles": "broker"}, "must have no listener whose name is in controller.listener.names"),
         ({"process.roles": "controller"}, "must have no listener whose name is outside"),
