@@ -180,11 +180,11 @@ class ZabNode:
         self._become(FastLeaderElection(self._member))
 
     def _settle(self, leader_id: int) -> None:
-        assert isinstance(self._role, FastLeaderElection)
-        early_followers = self._role.early_followers
+        election = self._role
+        assert isinstance(election, FastLeaderElection)
         role = ZabLeader(self._member) if leader_id == self._node_id else ZabFollower(self._member, leader_id)
         self._become(role)
-        for peer_id, packet in early_followers.items():
+        for peer_id, packet in election.early_followers.items():
             if self._role is role:
                 role.handle(peer_id, packet)
             else:

@@ -235,7 +235,7 @@ def test_states_and_progress_are_reported() -> None:
     ]
 
 
-@pytest.mark.parametrize("seeds", [range(7), thorough(range(7, 70))], ids=str)
+@pytest.mark.parametrize("seeds", [range(7), thorough(range(7, 100))], ids=str)
 def test_random_schedules_lose_nothing_and_keep_one_order(seeds: range) -> None:
     counts = sum(map(run_schedule, seeds), Counter())
     assert all(counts[name] for name in ("DIFF", "TRUNC", "SNAP", "writes")), counts
@@ -253,6 +253,6 @@ def test_random_schedules_lose_nothing_and_keep_one_order(seeds: range) -> None:
 )
 def test_random_schedules_find_a_planted_bug(monkeypatch: pytest.MonkeyPatch, owner: type, name: str, planted: object) -> None:
     monkeypatch.setattr(owner, name, planted)
-    with pytest.raises(AssertionError):  # noqa: PT012
+    with pytest.raises(AssertionError):
         for seed in range(100):
             run_schedule(seed)
