@@ -65,8 +65,11 @@ class Ours:
 
     captures = False
 
-    def __init__(self, *, brokers: int, config: Mapping[str, str]) -> None:
+    def __init__(self, *, brokers: int, config: Mapping[str, str], zookeeper: int = 0) -> None:
         layout = ["--combined", "--controllers", "1"] if brokers == 1 else ["--controllers", "3"]
+        if zookeeper:
+            layout = ["--zookeeper", str(zookeeper), "--zookeeper-port", "0"]
+        self.zookeeper_addresses: list[str] = []
         settings = [word for key, value in config.items() for word in ("--config", f"{key}={value}")]
         command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", str(brokers), *layout, *settings]
         self._folder = tempfile.TemporaryDirectory(prefix="kafkalab-bench-")
@@ -76,6 +79,7 @@ class Ours:
         self._process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, cwd=ROOT)
         assert self._process.stdout is not None
         for line in self._process.stdout:
+            self.zookeeper_addresses += re.findall(r"^NODE zookeeper \d+ (\S+)", line)
             if found := re.match(r"READY bootstrap=(\S+)", line):
                 self.bootstrap = found[1]
                 break

@@ -52,6 +52,15 @@ class Table:
             lines.append(f"| {' | '.join(cells)} |")
         return "\n".join(lines)
 
+    def pair_markdown(self, ours: str, other: str) -> str:
+        """Only the first two sides, under other names."""
+        lines = [f"| figure | {ours} | {other} | ratio |", "|---|---|---|---|"]
+        for figure in self.figures.values():
+            cells = [_cell(figure.median(side), figure.unit) for side in ("ours", "Kafka")]
+            ratio = figure.ratio("Kafka")
+            lines.append(f"| {figure.name} | {' | '.join(cells)} | {'' if ratio is None else f'{ratio:.2f}'} |")
+        return "\n".join(lines)
+
 
 def _cell(value: float | None, unit: str) -> str:
     if value is None:
