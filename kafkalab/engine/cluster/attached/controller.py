@@ -9,13 +9,17 @@ from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, QuorumKey, QuorumLevel
+from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey, ZkBrokerLevel
 
 SILENT_AFTER_MS: Final = 5_000
 """A voter that has not fetched for so long is not taken for a follower. Idle followers fetch twice a second."""
 
 
 def survey_controller(survey: BrokerSurvey) -> None:
-    """Add a level for each voter that the leader hears from, and one with only the moves of each partition that is reassigned."""
+    """Add a level for each voter that the leader hears from, and one with only the moves of each partition that is reassigned.
+
+    A cluster on ZooKeeper gets a level for the broker that is its controller. A client cannot learn its session or its epoch.
+    """
     partitions = [one for topic in survey.ask(ApiKey.DESCRIBE_QUORUM, METADATA_QUORUM, "topics") for one in topic.partitions]
     for quorum in survey.granted(ApiKey.DESCRIBE_QUORUM, partitions):
         # The leader's own entry has its present time, which need not be this machine's.
@@ -33,6 +37,9 @@ def survey_controller(survey: BrokerSurvey) -> None:
                     voters=tuple(one.replica_id for one in quorum.current_voters),
                 )
     survey.node_id = survey.client.controller()
+    # Services without DescribeQuorum name any broker as the controller. Only a broker on ZooKeeper takes LeaderAndIsr.
+    if survey.node_id is not None and survey.client.version(survey.node_id, ApiKey.LEADER_AND_ISR) is not None:
+        survey.levels[ZkBrokerKey(survey.node_id)] = ZkBrokerLevel(controller_id=survey.node_id)
     for topic in survey.ask(ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None}, "topics"):
         for one in topic.partitions:
             moves = PartitionLevel(

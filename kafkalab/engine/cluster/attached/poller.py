@@ -28,6 +28,7 @@ from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.levels import Level, LevelKey, QuorumKey, TopicLevel
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
+from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey
 
 _log = logging.getLogger(__name__)
 
@@ -40,6 +41,7 @@ SETTINGS_INTERVAL_S: Final = 30.0
 PATIENCE_S: Final = 1.0
 """A broker's later answer counts for a later poll."""
 WORKERS: Final = 16
+_OF_CONTROLLERS: Final = QuorumKey | ZkBrokerKey
 
 
 def fetch_metadata(client: KafkaClient) -> ClusterMetadata:
@@ -120,7 +122,7 @@ class Poller:
         if topics.failure:
             # That broker has just failed. The client asks another one now, or finds that none answers.
             survey_topics(topics, metadata, of_controller, self._min_isr)
-        levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, QuorumKey)}
+        levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, _OF_CONTROLLERS)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
         # A group's new coordinator wins over the last report of one that no longer answers.
         for survey in sorted(brokers.values(), key=lambda survey: not survey.failure):
@@ -175,7 +177,7 @@ class Poller:
             events = [ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)]
             # The figures stay, but no controller may look active.
             self._report(
-                events, {key: level for key, level in self._levels.items() if not isinstance(key, QuorumKey)}, at_ms, is_first=False
+                events, {key: level for key, level in self._levels.items() if not isinstance(key, _OF_CONTROLLERS)}, at_ms, is_first=False
             )
 
 

@@ -24,7 +24,7 @@ from kafkalab.ui.widgets.boxes import vbox
 from kafkalab.ui.widgets.form import FormDialog
 
 SIZE: Final = QSize(1020, 540)
-CARD_WIDTH_MIN: Final = 180
+CARD_WIDTH_MIN: Final = 156
 
 
 class _Card(QPushButton):
