@@ -8,11 +8,12 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Final
 
-from kafkalab.engine.common.time import Timer
+from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.metadata.delta import MetadataDelta
 from kafkalab.engine.metadata.image import MetadataImage
-from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.server.tap import Tap, TappedConnection
+from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, RowChunk
 
 BATCH_INTERVAL_MS: Final = 100.0
@@ -37,11 +38,15 @@ class NodeCapture:
     :param connections: returns the accepted connections.
     """
 
-    def __init__(self, context: NodeContext, connections: Callable[[], Iterable[TappedConnection]]) -> None:
-        self.node_id = context.spec.node_id
-        self.settings = context.spec.capture
-        self.name_of: Callable[[uuid.UUID], str | None] = context.image.topic_name
-        self._context = context
+    def __init__(
+        self, spec: NodeSpec, clock: Clock, sink: TelemetrySink, image: MetadataImage, connections: Callable[[], Iterable[TappedConnection]]
+    ) -> None:
+        self.node_id = spec.node_id
+        self.settings = spec.capture
+        self.name_of: Callable[[uuid.UUID], str | None] = image.topic_name
+        self._clock = clock
+        self._sink = sink
+        self._image = image
         self._connections = connections
         self._changed: list[Tap] = []
         self._new_topics: dict[uuid.UUID, str] = {}
@@ -59,8 +64,8 @@ class NodeCapture:
             connection.tap = tap if tap.is_wanted() else None
             if connection.tap is None:
                 untapped[connection.info.id] = []
-        names = {topic_id: topic.name for topic_id, topic in self._context.image.topics_by_id.items()}
-        self._context.sink.capture(CapturedBatch(self.node_id, (), untapped, names))
+        names = {topic_id: topic.name for topic_id, topic in self._image.topics_by_id.items()}
+        self._sink.capture(CapturedBatch(self.node_id, (), untapped, names))
 
     def opened(self, connection: TappedConnection) -> None:
         """Tap a new connection."""
@@ -99,7 +104,7 @@ class NodeCapture:
             if tap.is_attached:
                 ended, unfinished[tap.connection_id] = tap.collect(self._wall_offset_ms, is_routine=is_routine)
                 finished += ended
-        self._context.sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
+        self._sink.capture(CapturedBatch(self.node_id, finished, unfinished, names))
 
     def stop(self) -> None:
         """Hand over the last rows. The host ends the unfinished ones, as it must for a killed process."""
@@ -110,4 +115,4 @@ class NodeCapture:
 
     def _arm(self) -> None:
         if self._timer is None and not self._is_stopped:
-            self._timer = self._context.machine.clock.call_later(BATCH_INTERVAL_MS, partial(self.flush, is_routine=True))
+            self._timer = self._clock.call_later(BATCH_INTERVAL_MS, partial(self.flush, is_routine=True))

@@ -15,6 +15,7 @@ from kafkalab.engine.faults.disk import DiskFault
 from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.faults.rule_book import Referee, Release, RuleVerdict
 from kafkalab.engine.server.node import KafkaNode
+from kafkalab.engine.server.node_factory import AnyNode, new_node
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.ring import CaptureSettings
@@ -52,12 +53,12 @@ class NodeRunner:
         self.failure: str | None = None
         self._sink = sink
         self._loop = new_event_loop()
-        self._node: KafkaNode | None = None
+        self._node: AnyNode | None = None
         self._ready: Future[None] = Future()
         self._awake = threading.Event()
         self._awake.set()
         self._dying = False
-        self._early_commands: list[Callable[[KafkaNode], None]] = []
+        self._early_commands: list[Callable[[AnyNode], None]] = []
         """Commands that came before the node was made."""
         self._torn_tail_bytes: int | None = None
         self._ended = threading.Event()
@@ -140,9 +141,9 @@ class NodeRunner:
 
     def flush_telemetry(self) -> None:
         """Have the node report its levels and captured requests now. A paused node is not waited for."""
-        self._carry_out(KafkaNode.flush_telemetry)
+        self._carry_out(lambda node: node.flush_telemetry())
 
-    def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
+    def visit(self, function: Callable[[Any], Any], timeout: float) -> Any:
         """Call a function with the running node, in the node's thread, and return its result.
 
         :raises TimeoutError: when the node is paused or has ended.
@@ -156,7 +157,7 @@ class NodeRunner:
         self._post(call)
         return done.result(timeout)
 
-    def _carry_out(self, command: Callable[[KafkaNode], None]) -> None:
+    def _carry_out(self, command: Callable[[AnyNode], None]) -> None:
         """Run a command in the node's thread, and wait for it. A paused node is not waited for: it runs the command when resumed."""
         done: Future[None] = Future()
 
@@ -185,7 +186,7 @@ class NodeRunner:
         def sleep() -> None:
             if self._node is not None:
                 self._node.flush_telemetry()
-                if is_for_good:
+                if is_for_good and isinstance(self._node, KafkaNode):
                     self._node.ledger.stop()
             asleep.set()
             self._awake.wait()
@@ -245,7 +246,7 @@ class NodeRunner:
 
     async def _boot(self) -> None:
         try:
-            self._node = KafkaNode(self.spec, self._sink, self._loop, self._give_up)
+            self._node = new_node(self.spec, self._sink, self._loop, self._give_up)
             self._node.rules.referee = self._ask_referee
             for command in self._early_commands:
                 command(self._node)

@@ -1,0 +1,29 @@
+"""Makes the kind of node that a spec asks for."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from typing import TYPE_CHECKING, TypeAlias
+
+from kafkalab.engine.server.machine import Machine
+from kafkalab.engine.server.node import KafkaNode
+from kafkalab.engine.server.node_spec import NodeSpec
+from kafkalab.engine.telemetry.hub import TelemetrySink
+
+if TYPE_CHECKING:
+    from kafkalab.engine.server.zookeeper.node import ZooKeeperNode
+
+AnyNode: TypeAlias = "KafkaNode | ZooKeeperNode"
+
+
+def new_node(
+    spec: NodeSpec, sink: TelemetrySink, loop: asyncio.AbstractEventLoop, fail: Callable[[str], None], machine: Machine | None = None
+) -> AnyNode:
+    """A node that has not started. ``fail`` is called with the reason when it cannot continue. The default machine is this one."""
+    if spec.is_zookeeper:
+        # Imported here, so that a KRaft cluster loads nothing of ZooKeeper.
+        from kafkalab.engine.server.zookeeper.node import ZooKeeperNode
+
+        return ZooKeeperNode(spec, sink, loop, fail, machine)
+    return KafkaNode(spec, sink, loop, fail, machine)

@@ -1,0 +1,119 @@
+"""The client port of a ZooKeeper server: passes bytes between sockets and their conversations."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from typing import Final
+
+from kafkalab.engine.common.endpoints import Endpoint, address_text
+from kafkalab.engine.faults.network import CLIENTS
+from kafkalab.engine.server.bind_addresses import bind_addresses
+from kafkalab.engine.server.faulty_links import NodeLinks
+from kafkalab.engine.server.listener import open_server
+from kafkalab.engine.server.zookeeper.linked import LinkedConnection
+from kafkalab.engine.zookeeper.server.server import ZooKeeperServer
+from kafkalab.engine.zookeeper.wire import ZkFrames, ZkMalformed, decode_client_handshake
+
+HANDSHAKE_BYTES_MAX: Final = 256
+"""A longer first frame is not that of a node."""
+GATHERED_BYTES_MAX: Final = 65_536
+
+
+class ZkAcceptedConnection(LinkedConnection):
+    """A :class:`~kafkalab.engine.zookeeper.server.conversation.ClientChannel`. The answers of one turn of the loop leave in one write."""
+
+    def __init__(self, port: ZkClientPort, links: NodeLinks) -> None:
+        super().__init__(links)
+        self.address = ""
+        self.is_full = False
+        self._port = port
+        self._gathered = bytearray()
+        self._is_reading = True
+
+    def party_of(self, first_bytes: bytes) -> int | None:
+        frames = ZkFrames(HANDSHAKE_BYTES_MAX)
+        frames.feed(first_bytes)
+        with suppress(ZkMalformed):
+            if (body := frames.take()) is None:
+                return None
+            if (node_id := decode_client_handshake(body).node_id) is not None:
+                return node_id
+        return CLIENTS
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self.address = address_text(*(transport.get_extra_info("peername") or ("?", 0))[:2])
+        self._conversation = self._port.server.accept(self)
+        super().connection_made(transport)
+        self._port.opened(self)
+
+    def data_received(self, data: bytes) -> None:
+        self.learn_party(data)
+        self._conversation.receive(data)
+        self._flush()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        super().connection_lost(exc)
+        self._conversation.handle_closed()
+        self._port.connections.pop(self, None)
+
+    def pause_writing(self) -> None:
+        self.is_full = True
+
+    def resume_writing(self) -> None:
+        self.is_full = False
+        # Later, because a faulty link calls this from within a write.
+        self._links.loop.call_soon(self._conversation.proceed)
+
+    def send(self, frame: bytes) -> None:
+        if not self._gathered:
+            self._links.loop.call_soon(self._flush)
+        self._gathered += frame
+        if len(self._gathered) > GATHERED_BYTES_MAX:
+            self._flush()
+
+    def hang_up(self, refusal: str) -> None:
+        self._flush()
+        self.close()
+
+    def set_reading(self, is_reading: bool) -> None:
+        if is_reading is not self._is_reading and self.transport is not None and not self.transport.is_closing():
+            self._is_reading = is_reading
+            (self.transport.resume_reading if is_reading else self.transport.pause_reading)()
+
+    def _flush(self) -> None:
+        if self._gathered:
+            data = bytes(self._gathered)
+            self._gathered.clear()
+            self.write(data)
+
+
+class ZkClientPort:
+    """The listening socket and its connections."""
+
+    def __init__(self, server: ZooKeeperServer, links: NodeLinks) -> None:
+        self.server = server
+        self.connections: dict[ZkAcceptedConnection, None] = {}
+        self._links = links
+        self._listening: asyncio.Server | None = None
+        self._is_closed = False
+
+    async def bind(self, endpoint: Endpoint) -> None:
+        """:raises PortBusy: when the address is in use."""
+        hosts = bind_addresses(endpoint.host)
+        self._listening = await open_server(self._links.loop, lambda: ZkAcceptedConnection(self, self._links), hosts, endpoint.port)
+        if self._is_closed:
+            self._listening.close()
+
+    def opened(self, connection: ZkAcceptedConnection) -> None:
+        self.connections[connection] = None
+        if self._is_closed:
+            connection.reset()
+
+    def close(self) -> None:
+        """Stop listening, and reset all connections."""
+        self._is_closed = True
+        if self._listening is not None:
+            self._listening.close()
+        for connection in list(self.connections):
+            connection.reset()

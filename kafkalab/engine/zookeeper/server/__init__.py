@@ -1,0 +1,1 @@
+"""A ZooKeeper server as its clients see it: the tree, sessions, watches and ACLs, as a state machine that ZAB replicates."""
