@@ -1,0 +1,105 @@
+"""Sends a controller's operations in order, as multis that begin with its fence.
+
+One multi is in flight at a time. After a lost connection it is sent again. Every operation expects an exact version or a missing
+znode, so at most one of the attempts takes effect; if the repetition fails, reading its znodes tells whether the first one did.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.znodes.tree import CopiedTree, TreeReading
+from kafkalab.engine.zookeeper.client import ZooKeeperClient
+from kafkalab.engine.zookeeper.wire import OpCode, ZkCode, ZkReply, ZkRequest, operation_size
+
+MULTI_BYTES_MAX: Final = 128 * 1024
+"""Well below jute.maxbuffer, because a server does nothing else while it applies a multi. A larger operation is sent alone."""
+
+
+class FencedMultis:
+    """The queue of operations of one controller, within one session.
+
+    :param on_failed: called once with the reason when a multi has failed, and nothing is sent any more: the fence did not hold, or
+        another client has changed a znode. The caller learns of an expired session from the client.
+    """
+
+    def __init__(self, client: ZooKeeperClient, fence: Sequence[ZkRequest], on_failed: Callable[[str], None]) -> None:
+        self._client = client
+        self._session_id = client.session_id
+        self._fence = tuple(fence)
+        self._on_failed = on_failed
+        self._queue: deque[ZkRequest | Callable[[], None]] = deque()
+        self._is_busy = False
+        self._is_closed = False
+
+    def add(self, operations: Iterable[ZkRequest]) -> None:
+        self._queue.extend(operations)
+        self._continue()
+
+    def when_written(self, callback: Callable[[], None]) -> None:
+        """Call back when everything added so far is committed; at once if it is."""
+        self._queue.append(callback)
+        self._continue()
+
+    def close(self) -> None:
+        """Send nothing more, and make no more callbacks."""
+        self._is_closed = True
+
+    @property
+    def _is_open(self) -> bool:
+        return not self._is_closed and self._client.session_id == self._session_id
+
+    def _continue(self) -> None:
+        while self._queue and self._is_open and not self._is_busy:
+            batch: list[ZkRequest] = []
+            size = 0
+            while self._queue and isinstance(operation := self._queue[0], ZkRequest):
+                size += operation_size(operation) + len(self._client.chroot)
+                if batch and size > MULTI_BYTES_MAX:
+                    break
+                batch.append(operation)
+                self._queue.popleft()
+            if batch:
+                self._is_busy = True
+                self._send(batch, is_repeated=False)
+            elif callable(callback := self._queue.popleft()):
+                callback()
+
+    def _send(self, batch: list[ZkRequest], *, is_repeated: bool) -> None:
+        self._client.multi((*self._fence, *batch), partial(self._replied, batch, is_repeated))
+
+    def _replied(self, batch: list[ZkRequest], is_repeated: bool, reply: ZkReply) -> None:
+        if not self._is_open:
+            return
+        if reply.error == ZkCode.CONNECTION_LOSS:
+            self._send(batch, is_repeated=True)
+            return
+        place = next((index for index, result in enumerate(reply.results) if result.error), 0)
+        error = next((code.name for code in ZkCode if code == reply.failure), reply.failure)
+        failure = f"{(*self._fence, *batch)[place].path}: {error}" if reply.failure else None
+        if failure is None or not is_repeated or place < len(self._fence):
+            self._finish(failure)
+            return
+        last = {operation.path: operation for operation in batch if not operation.flags}
+        found = CopiedTree()
+        reading = TreeReading(self._client, found, lambda: self._finish(None if all(map(is_applied, last.values())) else failure))
+
+        def is_applied(operation: ZkRequest) -> bool:
+            znode = found.znodes.get(operation.path)
+            if operation.op == OpCode.DELETE or znode is None:
+                return operation.op == OpCode.DELETE and znode is None
+            return (znode.data, znode.version) == (operation.data, operation.version + 1)
+
+        for path in last or (batch[0].path,):
+            reading.znode(path)
+
+    def _finish(self, failure: str | None) -> None:
+        self._is_busy = False
+        if failure is None:
+            self._continue()
+        elif self._is_open:
+            self.close()
+            self._on_failed(failure)

@@ -1,0 +1,100 @@
+"""Where Kafka 3.9 keeps what in ZooKeeper's tree."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.common.acls import OPERATIONS, PatternType, ResourceType
+
+CLUSTER_ID: Final = "/cluster/id"
+CONTROLLER: Final = "/controller"
+CONTROLLER_EPOCH: Final = "/controller_epoch"
+MIGRATION: Final = "/migration"
+FEATURE: Final = "/feature"
+BROKER_IDS: Final = "/brokers/ids"
+TOPICS: Final = "/brokers/topics"
+PRODUCER_ID_BLOCK: Final = "/latest_producer_id_block"
+LOG_DIR_EVENTS: Final = "/log_dir_event_notification"
+ADMIN: Final = "/admin"
+DELETE_TOPICS: Final = "/admin/delete_topics"
+REASSIGN_PARTITIONS: Final = "/admin/reassign_partitions"
+PREFERRED_REPLICA_ELECTION: Final = "/admin/preferred_replica_election"
+CONFIG: Final = "/config"
+TOKENS: Final = "/delegation_token/tokens"
+ACL_ROOTS: Final = {PatternType.LITERAL: "/kafka-acl", PatternType.PREFIXED: "/kafka-acl-extended/prefixed"}
+
+CONFIG_CHANGES: Final = "/config/changes"
+LITERAL_ACL_CHANGES: Final = "/kafka-acl-changes"
+EXTENDED_ACL_CHANGES: Final = "/kafka-acl-extended-changes"
+TOKEN_CHANGES: Final = "/delegation_token/token_changes"
+CHANGE_FOLDERS: Final = {
+    CONFIG_CHANGES: "config_change_",
+    LITERAL_ACL_CHANGES: "acl_changes_",
+    EXTENDED_ACL_CHANGES: "acl_changes_",
+    TOKEN_CHANGES: "token_change_",
+}
+"""The folders of the sequential change nodes, with the beginning of their names."""
+
+
+def broker(broker_id: int) -> str:
+    return f"{BROKER_IDS}/{broker_id}"
+
+
+def topic(name: str) -> str:
+    return f"{TOPICS}/{name}"
+
+
+def partition_state(name: str, partition_id: int) -> str:
+    return f"{TOPICS}/{name}/partitions/{partition_id}/state"
+
+
+def topic_config(name: str) -> str:
+    return f"{CONFIG}/topics/{name}"
+
+
+def deletion_marker(name: str) -> str:
+    return f"{DELETE_TOPICS}/{name}"
+
+
+def acl_folder(pattern_type: PatternType, resource_type: ResourceType) -> str:
+    return f"{ACL_ROOTS[pattern_type]}/{resource_type.word}"
+
+
+def parent_of(path: str) -> str:
+    """Empty for a child of the root."""
+    return path.rpartition("/")[0]
+
+
+BASE_PATHS: Final = (
+    "/consumers",
+    BROKER_IDS,
+    TOPICS,
+    CONFIG_CHANGES,
+    DELETE_TOPICS,
+    "/brokers/seqid",
+    "/isr_change_notification",
+    PRODUCER_ID_BLOCK,
+    LOG_DIR_EVENTS,
+    *(f"{CONFIG}/{kind}" for kind in ("topics", "clients", "users", "brokers", "ips")),
+)
+"""What every broker creates when it starts."""
+ACL_FOLDERS: Final = {acl_folder(pattern, kind): (pattern, kind) for pattern in ACL_ROOTS for kind in OPERATIONS}
+ACL_PATHS: Final = (*ACL_FOLDERS, LITERAL_ACL_CHANGES, EXTENDED_ACL_CHANGES)
+"""What a broker with an authorizer creates."""
+TOKEN_PATHS: Final = (TOKENS, TOKEN_CHANGES)
+"""What a broker with delegation tokens creates."""
+
+SETTINGS_ROOTS: Final = (CONFIG, "/kafka-acl", "/kafka-acl-extended", "/delegation_token")
+"""The subtrees with settings, quotas, credentials and ACLs, which every broker reads for itself."""
+METADATA_ROOTS: Final = (
+    *SETTINGS_ROOTS,
+    LITERAL_ACL_CHANGES,
+    EXTENDED_ACL_CHANGES,
+    BROKER_IDS,
+    TOPICS,
+    ADMIN,
+    PRODUCER_ID_BLOCK,
+    FEATURE,
+    MIGRATION,
+)
+"""Everything that the reader and the writer need."""

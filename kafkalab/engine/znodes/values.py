@@ -1,0 +1,253 @@
+"""The values of the znodes of brokers, controllers, topics and partitions.
+
+``…_value`` encodes, and ``…_of`` decodes. Any client of ZooKeeper can write anything, so a decoder returns None for what it
+cannot use, and accepts only what fits into a metadata record.
+"""
+
+from __future__ import annotations
+
+import json
+import uuid
+from collections.abc import Callable, Iterable, Mapping
+from functools import wraps
+from typing import Any, Final, NamedTuple, ParamSpec, TypeVar
+
+from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
+from kafkalab.engine.metadata.image import PartitionRegistration, TopicImage
+from kafkalab.engine.protocol.metadata_records import (
+    LEADER_RECOVERED,
+    LEADER_RECOVERING,
+    NO_LEADER,
+    BrokerEndpoint,
+    RegisterBrokerRecord,
+)
+from kafkalab.engine.security.protocols import SecurityProtocol
+
+INT_MAX: Final = 2**31 - 1
+LONG_MAX: Final = 2**63 - 1
+EPOCH_MAX: Final = INT_MAX - 2**20
+"""A higher epoch was written by hand, and would overflow after a few elections."""
+TEXT_BYTES_MAX: Final = 32_767
+PRODUCER_ID_BLOCK_LENGTH: Final = 1_000
+
+_Arguments = ParamSpec("_Arguments")
+_Decoded = TypeVar("_Decoded")
+
+
+def or_none(decode: Callable[_Arguments, _Decoded]) -> Callable[_Arguments, _Decoded | None]:
+    """Makes a decoder return None for a value of another shape than it expects."""
+
+    @wraps(decode)
+    def lenient(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> _Decoded | None:
+        try:
+            return decode(*args, **kwargs)
+        except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+            return None
+
+    return lenient
+
+
+def to_json(fields: Mapping[str, Any]) -> bytes:
+    return json.dumps(fields, separators=(",", ":"), ensure_ascii=False).encode()
+
+
+def from_json(data: bytes | None) -> Any:
+    return json.loads(data or b"")
+
+
+def number(value: Any, low: int = 0, high: int = INT_MAX) -> int:
+    """:raises ValueError: unless the value is an integer within the bounds."""
+    if type(value) is not int or not low <= value <= high:
+        raise ValueError(f"not an integer from {low} to {high}")
+    return value
+
+
+def text(value: Any) -> str:
+    """:raises ValueError: unless the value is a string that a record can hold."""
+    if not isinstance(value, str) or len(value.encode()) > TEXT_BYTES_MAX:
+        raise ValueError("not a string of a metadata record")
+    return value
+
+
+def broker_ids(value: Any) -> tuple[int, ...]:
+    """:raises ValueError: unless the value is a list of distinct broker ids."""
+    if not isinstance(value, list) or len(set(value)) < len(value):
+        raise ValueError("not a list of distinct ids")
+    return tuple(map(number, value))
+
+
+# --- the cluster -------------------------------------------------------------------------------
+
+FEATURE_VALUE: Final = to_json({"features": {}, "version": 2, "status": 1})
+"""Feature versioning is enabled, and a cluster on ZooKeeper has no finalized feature."""
+
+
+def cluster_id_value(cluster_id: str) -> bytes:
+    return to_json({"version": "1", "id": cluster_id})
+
+
+@or_none
+def cluster_id_of(data: bytes | None) -> str:
+    return text(from_json(data)["id"])
+
+
+def controller_value(node_id: int, wall_ms: int, kraft_epoch: int = -1) -> bytes:
+    """``kraft_epoch`` is the quorum's epoch where a KRaft controller has taken over for a migration."""
+    return to_json({"version": 2, "brokerid": node_id, "timestamp": str(wall_ms), "kraftControllerEpoch": kraft_epoch})
+
+
+@or_none
+def controller_of(data: bytes | None) -> tuple[int, int]:
+    """The node id, and the epoch of a KRaft controller or -1."""
+    fields = from_json(data)
+    return number(fields["brokerid"]), number(fields.get("kraftControllerEpoch", -1), -1)
+
+
+@or_none
+def controller_epoch_of(data: bytes | None) -> int:
+    return number(int(data or b""), 0, EPOCH_MAX)
+
+
+def producer_id_block_value(broker_id: int, next_producer_id: int) -> bytes:
+    start = max(0, next_producer_id - PRODUCER_ID_BLOCK_LENGTH)
+    return to_json({"version": 1, "broker": broker_id, "block_start": str(start), "block_end": str(next_producer_id - 1)})
+
+
+@or_none
+def next_producer_id_of(data: bytes | None) -> int:
+    return number(int(text(from_json(data)["block_end"])), 0, LONG_MAX - 1) + 1
+
+
+# --- brokers -----------------------------------------------------------------------------------
+
+
+def broker_value(endpoints: Iterable[BrokerEndpoint], rack: str | None, wall_ms: int) -> bytes:
+    """``host`` and ``port`` are those of the first plaintext listener, for old tools."""
+    points = list(endpoints)
+    plain = next((point for point in points if point.security_protocol == SecurityProtocol.PLAINTEXT), None)
+    return to_json(
+        {
+            "features": {},
+            "listener_security_protocol_map": {point.name: SecurityProtocol(point.security_protocol).name for point in points},
+            "endpoints": [f"{point.name}://{f'[{point.host}]' if ':' in point.host else point.host}:{point.port}" for point in points],
+            **({} if rack is None else {"rack": rack}),
+            "jmx_port": -1,
+            "port": -1 if plain is None else plain.port,
+            "host": None if plain is None else plain.host,
+            "version": 5,
+            "timestamp": str(wall_ms),
+        }
+    )
+
+
+@or_none
+def broker_of(name: str, data: bytes | None, czxid: int) -> RegisterBrokerRecord:
+    """The registration in a child of ``/brokers/ids``, still fenced. The broker epoch is the zxid that created the znode."""
+    fields = from_json(data)
+    protocols = fields.get("listener_security_protocol_map", {})
+    points = []
+    for endpoint in fields["endpoints"]:
+        listener, address = text(endpoint).split("://")
+        host, port = address.rsplit(":", 1)
+        protocol = SecurityProtocol[protocols.get(listener, listener)]
+        points.append(
+            BrokerEndpoint(name=listener, host=host.strip("[]"), port=number(int(port), 0, 65_535), security_protocol=int(protocol))
+        )
+    if not points or str(int(name)) != name:
+        raise ValueError("not a registration")
+    rack = fields.get("rack")
+    return RegisterBrokerRecord(
+        broker_id=number(int(name)),
+        incarnation_id=uuid.UUID(int=czxid),
+        broker_epoch=czxid,
+        end_points=tuple(points),
+        rack=None if rack is None else text(rack),
+    )
+
+
+# --- topics and partitions ---------------------------------------------------------------------
+
+
+class StoredReplicas(NamedTuple):
+    """The part of a partition that its topic's znode holds."""
+
+    replicas: tuple[int, ...]
+    adding: tuple[int, ...] = ()
+    removing: tuple[int, ...] = ()
+
+    @classmethod
+    def of(cls, partition: PartitionRegistration) -> StoredReplicas:
+        return cls(partition.replicas, partition.adding_replicas, partition.removing_replicas)
+
+
+class StoredTopic(NamedTuple):
+    """The value of a topic's znode."""
+
+    topic_id: uuid.UUID | None
+    """None in the versions before 3, which old tools write."""
+    partitions: tuple[StoredReplicas, ...]
+
+    @classmethod
+    def of(cls, topic: TopicImage) -> StoredTopic:
+        return cls(topic.topic_id, tuple(StoredReplicas.of(partition) for _, partition in sorted(topic.partitions.items())))
+
+
+class StoredState(NamedTuple):
+    """The value of a partition's state node. The partition epoch is the node's version."""
+
+    leader: int
+    leader_epoch: int
+    isr: tuple[int, ...]
+    recovery_state: int = LEADER_RECOVERED
+
+    @classmethod
+    def of(cls, partition: PartitionRegistration) -> StoredState:
+        return cls(partition.leader, partition.leader_epoch, partition.isr, partition.leader_recovery_state)
+
+
+def topic_value(topic: StoredTopic) -> bytes:
+    assert topic.topic_id is not None, "a topic is written with its id"
+    rows = list(enumerate(topic.partitions))
+    return to_json(
+        {
+            "partitions": {index: row.replicas for index, row in rows},
+            "topic_id": uuid_to_text(topic.topic_id),
+            "adding_replicas": {index: row.adding for index, row in rows if row.adding},
+            "removing_replicas": {index: row.removing for index, row in rows if row.removing},
+            "version": 3,
+        }
+    )
+
+
+@or_none
+def topic_of(data: bytes | None) -> StoredTopic:
+    fields = from_json(data)
+    lists = fields["partitions"], fields.get("adding_replicas", {}), fields.get("removing_replicas", {})
+    rows = tuple(StoredReplicas(*(broker_ids(one.get(str(index), [])) for one in lists)) for index in range(len(lists[0])))
+    if not rows or not all(row.replicas and {*row.adding, *row.removing} <= {*row.replicas} for row in rows):
+        raise ValueError("partitions are numbered from 0, and each has replicas")
+    return StoredTopic(uuid_from_text(fields["topic_id"]) if "topic_id" in fields else None, rows)
+
+
+def state_value(state: StoredState, controller_epoch: int) -> bytes:
+    fields = {"controller_epoch": controller_epoch, "leader": state.leader, "version": 1, "leader_epoch": state.leader_epoch}
+    recovery = {} if state.recovery_state == LEADER_RECOVERED else {"leader_recovery_state": state.recovery_state}
+    return to_json({**fields, "isr": state.isr, **recovery})
+
+
+@or_none
+def state_of(data: bytes | None) -> StoredState:
+    fields = from_json(data)
+    return StoredState(
+        number(fields["leader"], NO_LEADER),
+        number(fields["leader_epoch"], 0, EPOCH_MAX),
+        broker_ids(fields["isr"]),
+        number(fields.get("leader_recovery_state", LEADER_RECOVERED), LEADER_RECOVERED, LEADER_RECOVERING),
+    )
+
+
+@or_none
+def listed_partitions_of(data: bytes | None) -> dict[tuple[str, int], tuple[int, ...]]:
+    """The partitions in a request below ``/admin``, each with the replicas that it names."""
+    rows = from_json(data)["partitions"]
+    return {(text(row["topic"]), number(row["partition"])): broker_ids(row.get("replicas", [])) for row in rows}
