@@ -17,6 +17,8 @@ from kafkalab.engine.metadata.image import BrokerRegistration, MetadataImage
 from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRecord
 
 _FENCE: Final = 1
+_UNFENCE: Final = -1
+CONTROLLED_SHUTDOWN: Final = translatable("controlled shutdown")
 
 
 def check_broker_epoch(image: MetadataImage, broker_id: int, broker_epoch: int) -> BrokerRegistration:
@@ -40,4 +42,22 @@ def fence(elections: PartitionElections, broker: BrokerRegistration, cause: str,
         cause=translatable("broker {broker_id} was fenced").format(broker_id=broker.broker_id),
         fence_cause=cause,
         silent_ms=silent_ms,
+    )
+
+
+def unfence(elections: PartitionElections, broker: BrokerRegistration) -> Plan:
+    """Unfence a broker, and let it lead the partitions that have waited for it."""
+    record = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, fenced=_UNFENCE)
+    return Plan(
+        records=[record, *elections.with_unfenced(broker.broker_id)],
+        cause=translatable("broker {broker_id} was unfenced").format(broker_id=broker.broker_id),
+    )
+
+
+def begin_shutdown(elections: PartitionElections, broker: BrokerRegistration) -> Plan:
+    """Move leadership and ISRs away from a broker that is about to stop, and keep it out of them."""
+    record = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, in_controlled_shutdown=1)
+    return Plan(
+        records=[record, *elections.without(broker.broker_id)],
+        cause=translatable("broker {broker_id} is shutting down").format(broker_id=broker.broker_id),
     )

@@ -23,7 +23,7 @@ from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.activation import activation_records, feature_records
 from kafkalab.engine.controller.configs import Changes, ConfigChanges, ineffective_settings
 from kafkalab.engine.controller.elections import UNCLEAN_ELECTION, PartitionElections
-from kafkalab.engine.controller.operation import Plan, QueuedOperation, Respond
+from kafkalab.engine.controller.operation import Plan, Prepare, QueuedOperation, Respond
 from kafkalab.engine.controller.periodic import PeriodicWork
 from kafkalab.engine.controller.queue import MetadataWriter, OperationQueue
 from kafkalab.engine.controller.sessions import BrokerSessions
@@ -80,11 +80,13 @@ class QuorumController:
         in_transaction: Callable[[], bool] = lambda: False,
         file_names: FileNames = ANY_FILE_NAME,
         is_migrating: bool = False,
+        is_on_zookeeper: bool = False,
     ) -> None:
         """``bootstrap`` contains the first records of an empty log; by default the feature levels of a new cluster.
 
         ``in_transaction`` returns whether the log has an open metadata transaction.
         ``is_migrating`` is Kafka's ``zookeeper.metadata.migration.enable``.
+        ``is_on_zookeeper`` says that the node is a broker that ZooKeeper elects. Its brokers send no heartbeats.
         """
         self.node_id = node_id
         self.cluster_id = cluster_id
@@ -93,6 +95,7 @@ class QuorumController:
         self.rng = rng
         self.file_names = file_names
         self.is_migrating = is_migrating
+        self.is_on_zookeeper = is_on_zookeeper
         self._is_reporting = False
         self._clock = clock
         self.raft = raft
@@ -103,11 +106,11 @@ class QuorumController:
 
         self._session_timeout_ms = config.get_int("broker.session.timeout.ms")
         self.sessions = BrokerSessions(clock, timeout_ms=self._session_timeout_ms, on_expired=self._session_expired)
-        self.elections = PartitionElections(image, config, node_id)
+        self.elections = PartitionElections(image, config, node_id, is_on_zookeeper=is_on_zookeeper)
         voter_ids = frozenset(int(voter.partition("@")[0]) for voter in config.get_list("controller.quorum.voters"))
         self._configs = ConfigChanges(image, config, self.elections, voter_ids | {node_id})
         self._periodic = PeriodicWork(
-            config=config, clock=clock, image=image, elections=self.elections, queue=self._queue, submit=self._submit_internal
+            config=config, clock=clock, image=image, elections=self.elections, queue=self._queue, submit=self.submit_internal
         )
         self._telemetry = ControllerTelemetry(node_id=node_id, clock=clock, sink=sink, config=config)
 
@@ -135,12 +138,12 @@ class QuorumController:
         # The previous controller's sessions are unknown, so every unfenced broker gets a full session timeout.
         self.sessions.clear()
         for broker in self.image.brokers.values():
-            if not broker.fenced:
+            if not broker.fenced and not self.is_on_zookeeper:
                 self.sessions.touch(broker.broker_id, broker.broker_epoch)
         self._is_reporting = False
         self._maybe_begin_reporting()
-        self._submit_internal("activation", self._plan_activation)
-        self._periodic.start()
+        self.submit_internal("activation", self._plan_activation)
+        self._periodic.start(writes_idle=not self.is_on_zookeeper)
 
     def _maybe_begin_reporting(self) -> None:
         if not self.awaits_metadata:
@@ -186,7 +189,7 @@ class QuorumController:
             def elect() -> Plan:
                 return Plan(records=self.elections.of_leaderless(), cause=translatable("an unclean election became allowed"))
 
-            plan.on_committed = lambda _offset: self._submit_internal("unclean elections", elect)
+            plan.on_committed = lambda _offset: self.submit_internal("unclean elections", elect)
         return plan
 
     # --- operations of the controller itself -----------------------------------------------------
@@ -198,7 +201,7 @@ class QuorumController:
         return Plan(records=records)
 
     def _session_expired(self, broker_id: int, broker_epoch: int) -> None:
-        self._submit_internal(f"fence broker {broker_id}", lambda: self._fence_silent(broker_id, broker_epoch))
+        self.submit_internal(f"fence broker {broker_id}", lambda: self._fence_silent(broker_id, broker_epoch))
 
     def _fence_silent(self, broker_id: int, broker_epoch: int) -> Plan:
         """A session expired. Since then the broker may have sent a heartbeat or been unregistered."""
@@ -235,9 +238,11 @@ class QuorumController:
         deadline_ms = None if timeout_ms is None else self._clock.now_ms() + max(0.0, timeout_ms)
         self._queue.add(QueuedOperation(name=name, plan=plan, respond=respond, refuse=refuse, deadline_ms=deadline_ms))
 
-    def _submit_internal(self, name: str, plan: Callable[[], Plan]) -> None:
+    def submit_internal(self, name: str, plan: Callable[[], Plan], prepare: Prepare | None = None) -> None:
+        """Queue an operation that no client waits for; drop it while this controller is not active."""
         if self.is_active:
-            self._queue.add(QueuedOperation(name=name, plan=plan, respond=lambda _body: None, refuse=partial(_note_refusal, name)))
+            refuse = partial(_note_refusal, name)
+            self._queue.add(QueuedOperation(name=name, plan=plan, respond=lambda _body: None, refuse=refuse, prepare=prepare))
 
     # --- commits -------------------------------------------------------------------------------
 

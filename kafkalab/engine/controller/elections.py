@@ -32,8 +32,12 @@ UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
 class PartitionElections:
     """Plans partition changes based on the committed image."""
 
-    def __init__(self, image: MetadataImage, config: BrokerConfig, node_id: int) -> None:
-        """``node_id`` is this controller's id, because its own dynamic settings win over those of the cluster."""
+    def __init__(self, image: MetadataImage, config: BrokerConfig, node_id: int, *, is_on_zookeeper: bool = False) -> None:
+        """``node_id`` is this controller's id, because its own dynamic settings win over those of the cluster.
+
+        On ZooKeeper, as in Kafka, the leader epoch increases whenever the controller takes a broker out of an ISR.
+        """
+        self._is_on_zookeeper = is_on_zookeeper
         self._image = image
         self._node_name = str(node_id)
         self._config = config
@@ -168,7 +172,7 @@ class PartitionElections:
                 record = self.change(
                     topic,
                     partition_id,
-                    PartitionTarget(isr=_but(partition.isr, broker_id), unclean_broker=unclean_broker),
+                    PartitionTarget(isr=_but(partition.isr, broker_id), unclean_broker=unclean_broker, raises_epoch=self._is_on_zookeeper),
                     election,
                     is_acceptable=self.may_lead(partition, but=broker_id),
                     min_isr=min_isr,

@@ -28,9 +28,14 @@ def automatic_placements(controller: QuorumController, partitions: int, replicat
 
     :raises ApiError: INVALID_REPLICATION_FACTOR when there are too few brokers, or none that is active.
     """
-    placements = place_replicas(
-        controller.image.brokers.values(), partitions=partitions, replication_factor=replication_factor, rng=controller.rng
-    )
+    brokers = list(controller.image.brokers.values())
+    if controller.is_on_zookeeper:
+        # ZooKeeper has no registration of a broker that is down, so Kafka places nothing on it.
+        brokers = [broker for broker in brokers if not broker.fenced]
+        if replication_factor > len(brokers):
+            message = f"Replication factor: {replication_factor} larger than available brokers: {len(brokers)}."
+            raise ApiError(Errors.INVALID_REPLICATION_FACTOR, message)
+    placements = place_replicas(brokers, partitions=partitions, replication_factor=replication_factor, rng=controller.rng)
     if not all(any(map(controller.elections.is_active, replicas)) for replicas in placements):
         raise ApiError(Errors.INVALID_REPLICATION_FACTOR, "All brokers are currently fenced or in controlled shutdown.")
     return placements

@@ -17,6 +17,8 @@ TOO_MANY_RECORDS: Final = "Unable to perform excessively large batch operation."
 
 Body = Mapping[str, Any]
 Respond = Callable[[BodyT], None]
+Prepare = Callable[[Callable[[], None]], None]
+"""Fetches what a plan needs, and then calls its argument."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -45,6 +47,8 @@ class QueuedOperation:
     respond: Respond
     refuse: Callable[[ApiError], None]
     deadline_ms: float | None = None
+    prepare: Prepare | None = None
+    """Called when it is the operation's turn. No other operation runs between that and the plan."""
     decided: Plan | None = None
     last_offset: int | None = None
     """The offset of its last record in the metadata log, once appended."""

@@ -70,6 +70,8 @@ class PartitionTarget(NamedTuple):
     """Directories of single replicas, by broker id."""
     unclean_broker: int = NO_LEADER
     """A broker that restarted after an unclean shutdown, and may have lost records."""
+    raises_epoch: bool = False
+    """Whether the leader epoch increases even if the leader stays."""
 
 
 AS_IT_IS: Final = PartitionTarget()
@@ -128,7 +130,7 @@ class _Change:
         self._keep_eligible()
         leader = self._elect()
         before = self._partition
-        named = leader if leader != before.leader else LEADER_UNCHANGED
+        named = leader if leader != before.leader or (self._target.raises_epoch and leader != NO_LEADER) else LEADER_UNCHANGED
         if named == LEADER_UNCHANGED and self._replicas != before.replicas and not set(before.replicas) <= set(self._replicas):
             # A removed replica must be rejected when it fetches again, so the leader epoch must increase.
             named = before.leader

@@ -42,11 +42,12 @@ class PeriodicWork:
         self._submit = submit
         self._timers: dict[str, Timer] = {}
 
-    def start(self) -> None:
-        """Start the timers, because the controller is active."""
+    def start(self, *, writes_idle: bool = True) -> None:
+        """Start the timers, because the controller is active. Only a metadata log needs no-op records."""
         self._arm_preferred()
         self._arm_unclean()
-        self._arm_idle()
+        if writes_idle:
+            self._arm_idle()
         if self._config.get_string("delegation.token.secret.key"):
             self._arm_tokens()
 

@@ -45,7 +45,7 @@ class OperationQueue:
         self._image = image
         self._refusal = refusal
         self._waiting: deque[QueuedOperation] = deque()
-        self._pending: QueuedOperation | None = None  # its records are appended but not replayed yet
+        self._pending: QueuedOperation | None = None  # it is being prepared, or its records are not replayed yet
         self._draining = False
 
     def __len__(self) -> int:
@@ -86,6 +86,10 @@ class OperationQueue:
         if operation.deadline_ms is not None and self._clock.now_ms() >= operation.deadline_ms:
             operation.refuse(ApiError(Errors.REQUEST_TIMED_OUT, "The request timed out in the controller's queue."))
             return
+        if (prepare := operation.prepare) is not None:
+            self._pending, operation.prepare = operation, None
+            prepare(partial(self._prepared, operation))
+            return
         try:
             plan = operation.decided = operation.plan()
         except ApiError as refusal:
@@ -114,6 +118,12 @@ class OperationQueue:
             operation.refuse(refusal)
             return
         self.complete()
+
+    def _prepared(self, operation: QueuedOperation) -> None:
+        if self._pending is operation:
+            self._pending = None
+            self._waiting.appendleft(operation)
+            self._drain()
 
     def _appended(self, operation: QueuedOperation, committed: bool) -> None:
         # Ignore success here: the response must wait until the records are replayed.

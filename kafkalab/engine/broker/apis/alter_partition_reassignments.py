@@ -48,7 +48,7 @@ def _plan(controller: QuorumController, request: AlterPartitionReassignmentsRequ
         for partition in topic.partitions:
             error, message = Errors.NONE, None
             try:
-                records += _alter_one(controller, topic.name, partition.partition_index, partition.replicas, may_change_count)
+                records += reassign_one(controller, topic.name, partition.partition_index, partition.replicas, may_change_count)
             except ApiError as refusal:
                 error, message = refusal.error, refusal.message
             rows.append({"partition_index": partition.partition_index, "error_code": int(error), "error_message": message})
@@ -68,9 +68,13 @@ def _plan(controller: QuorumController, request: AlterPartitionReassignmentsRequ
     )
 
 
-def _alter_one(
+def reassign_one(
     controller: QuorumController, name: str, partition_id: int, wanted: tuple[int, ...] | None, may_change_count: bool
 ) -> Iterable[PartitionChangeRecord]:
+    """The change that moves one partition to the wanted replicas; None cancels its move.
+
+    :raises ApiError: when the partition or a broker is unknown, or there is nothing to cancel.
+    """
     topic = controller.image.topic(name)
     if topic is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, f"Unable to find a topic named {name}.")

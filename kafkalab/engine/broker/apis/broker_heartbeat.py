@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
@@ -17,7 +17,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import DIRECTORIES_SINCE
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller import brokers
-from kafkalab.engine.controller.brokers import check_broker_epoch
+from kafkalab.engine.controller.brokers import CONTROLLED_SHUTDOWN, check_broker_epoch
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CORDONED_DIRECTORIES_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import Plan
@@ -27,9 +27,6 @@ from kafkalab.engine.protocol.metadata_records import BrokerRegistrationChangeRe
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import BrokerHeartbeatRequest, BrokerHeartbeatResponse
-
-_UNFENCE: Final = -1
-CONTROLLED_SHUTDOWN: Final = translatable("controlled shutdown")
 
 authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
@@ -126,22 +123,16 @@ def _heartbeat_of_fenced(
     # A broker that was fenced during a controlled shutdown must register again to be unfenced.
     if request.want_fence or not is_caught_up or broker.in_controlled_shutdown:
         return _reply(broker, is_caught_up)
-    plan = _reply(broker, is_caught_up, fenced=False)
-    plan.records = [
-        BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, fenced=_UNFENCE),
-        *controller.elections.with_unfenced(broker.broker_id),
-    ]
-    plan.cause = translatable("broker {broker_id} was unfenced").format(broker_id=broker.broker_id)
+    plan = brokers.unfence(controller.elections, broker)
+    plan.response = _reply(broker, is_caught_up, fenced=False).response
     return plan
 
 
 def _start_controlled_shutdown(
     controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, is_caught_up: bool
 ) -> Plan[BrokerHeartbeatResponse.Body]:
-    plan = _reply(broker, is_caught_up)
-    change = BrokerRegistrationChangeRecord(broker_id=broker.broker_id, broker_epoch=broker.broker_epoch, in_controlled_shutdown=1)
-    plan.records = [change, *controller.elections.without(broker.broker_id)]
-    plan.cause = translatable("broker {broker_id} is shutting down").format(broker_id=broker.broker_id)
+    plan = brokers.begin_shutdown(controller.elections, broker)
+    plan.response = _reply(broker, is_caught_up).response
 
     def note_offset(last_offset: int) -> None:
         session.controlled_shutdown_offset = last_offset
