@@ -165,6 +165,12 @@ def broker_of(name: str, data: bytes | None, czxid: int) -> RegisterBrokerRecord
     )
 
 
+@or_none
+def log_dir_event_of(data: bytes | None) -> int:
+    """The broker that has announced the failure of a log directory."""
+    return number(from_json(data)["broker"])
+
+
 # --- topics and partitions ---------------------------------------------------------------------
 
 

@@ -1,0 +1,134 @@
+"""Puts the brokers below ``/brokers/ids`` to the controller, as plans that follow its rules for KRaft brokers.
+
+A broker with a znode is unfenced, and its broker epoch is the zxid that created the znode. A broker without one stays in the
+image, fenced. A broker whose znode was replaced is fenced before it is registered again, because it may have lost records.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from kafkalab.engine.common.ids import ZERO_UUID, TopicIdPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.controller import brokers
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.operation import Plan
+from kafkalab.engine.controller.partition_change import PartitionTarget
+from kafkalab.engine.metadata.image import PartitionRegistration
+from kafkalab.engine.protocol.metadata_records import (
+    DIRECTORY_LOST,
+    DIRECTORY_MIGRATING,
+    NO_LEADER,
+    FenceBrokerRecord,
+    MetadataRecord,
+    PartitionChangeRecord,
+    PartitionRecord,
+    RegisterBrokerRecord,
+)
+from kafkalab.engine.znodes import paths
+from kafkalab.engine.znodes.tree import CopiedTree, CopiedZnode
+
+SESSION_ENDED: Final = translatable("its ZooKeeper session has ended")
+NO_EPOCH: Final = -1
+
+LiveBrokers = Mapping[int, RegisterBrokerRecord]
+
+
+def broker_records(live: LiveBrokers, metadata: Sequence[MetadataRecord], predecessor_id: int) -> list[RegisterBrokerRecord]:
+    """The brokers for a new controller's image. An absent one that was still in use is unfenced until :func:`plan_takeover`."""
+    partitions = [record for record in metadata if isinstance(record, PartitionRecord)]
+    in_use = {predecessor_id, *(member for one in partitions if one.leader != NO_LEADER for member in one.isr)} - {NO_LEADER}
+    absent = sorted(in_use.union(*(one.replicas for one in partitions)) - set(live))
+    return [
+        *(replace(record, fenced=False) for record in live.values()),
+        *(RegisterBrokerRecord(broker_id=one, incarnation_id=ZERO_UUID, broker_epoch=NO_EPOCH, fenced=one not in in_use) for one in absent),
+    ]
+
+
+def plan_takeover(controller: QuorumController, live: LiveBrokers, tree: CopiedTree) -> Plan:
+    """Catch up with the brokers that have died, come or restarted while there was no controller."""
+    image, elections, rules = controller.image, controller.elections, controller.elections.rules()
+    gone = [broker.broker_id for broker in image.alive_brokers() if broker.broker_id not in live]
+    records: list[MetadataRecord] = [FenceBrokerRecord(id=broker_id, epoch=NO_EPOCH) for broker_id in gone]
+    causes: dict[TopicIdPartition, str] = {}
+    for topic in image.topics_by_id.values():
+        for partition_id, partition in topic.partitions.items():
+            # A controller that sees a broker register writes the state of each partition that keeps the broker in its ISR.
+            written_zxid = tree.znodes.get(paths.partition_state(topic.name, partition_id), CopiedZnode()).mzxid
+            left = [member for member in partition.isr if member not in live or 0 < written_zxid < live[member].broker_epoch]
+            if left or partition.leader == NO_LEADER or partition.is_reassigning:
+                target = PartitionTarget(isr=_remaining_isr(partition, left, live), raises_epoch=bool(left))
+                election, min_isr = rules(topic)
+                change = elections.change(topic, partition_id, target, election, is_acceptable=live.__contains__, min_isr=min_isr)
+                records += filter(None, [change])
+                if left:
+                    culprit = partition.leader if partition.leader in left else left[0]
+                    again, fenced = translatable("broker {broker_id} registered again"), translatable("broker {broker_id} was fenced")
+                    causes[topic.topic_id, partition_id] = (again if culprit in live else fenced).format(broker_id=culprit)
+    return Plan(records=records, cause=translatable("a new controller took over"), causes=causes, fence_cause=SESSION_ENDED)
+
+
+def _remaining_isr(partition: PartitionRegistration, left: Collection[int], live: LiveBrokers) -> tuple[int, ...]:
+    """If all members have left, the last leader is the one that is most likely to have every record."""
+    if stayed := tuple(member for member in partition.isr if member not in left):
+        return stayed
+    if partition.leader != NO_LEADER:
+        return (partition.leader,)
+    return tuple(member for member in partition.isr if member in live) or partition.isr
+
+
+def follow(controller: QuorumController, live: LiveBrokers) -> None:
+    """Queue the operations that make the image's brokers these. Each step is planned on the result of the one before."""
+    for broker_id in sorted(controller.image.brokers):
+        controller.submit_internal(f"fence broker {broker_id}", partial(_plan_departure, controller, broker_id, live.get(broker_id)))
+    for broker_id, record in sorted(live.items()):
+        controller.submit_internal(f"register broker {broker_id}", partial(_plan_registration, controller, record))
+        controller.submit_internal(f"unfence broker {broker_id}", partial(_plan_arrival, controller, broker_id))
+
+
+def _plan_departure(controller: QuorumController, broker_id: int, record: RegisterBrokerRecord | None) -> Plan:
+    broker = controller.image.brokers[broker_id]
+    if broker.fenced or (record is not None and record.broker_epoch == broker.broker_epoch):
+        return Plan()
+    return brokers.fence(controller.elections, broker, brokers.CONTROLLED_SHUTDOWN if broker.in_controlled_shutdown else SESSION_ENDED)
+
+
+def _plan_registration(controller: QuorumController, record: RegisterBrokerRecord) -> Plan:
+    broker = controller.image.brokers.get(record.broker_id)
+    if broker is None or broker.broker_epoch != record.broker_epoch:
+        replicas = sorted(controller.image.replicas_of(record.broker_id))
+        return Plan(records=[record, *_marked(controller, record.broker_id, replicas, is_offline=False)])
+    if (broker.listeners, broker.rack) == ({point.name: (point.host, point.port) for point in record.end_points}, record.rack):
+        return Plan()
+    return Plan(records=[replace(record, fenced=broker.fenced, in_controlled_shutdown=broker.in_controlled_shutdown)])
+
+
+def _plan_arrival(controller: QuorumController, broker_id: int) -> Plan:
+    broker = controller.image.brokers[broker_id]
+    return brokers.unfence(controller.elections, broker) if broker.fenced else Plan()
+
+
+def plan_replicas(
+    controller: QuorumController, broker_id: int, offline: Sequence[TopicIdPartition], online: Sequence[TopicIdPartition]
+) -> Plan:
+    """A broker has reported which replicas it can serve. ZooKeeper does not keep that, so each controller learns it anew."""
+    lost = _marked(controller, broker_id, offline, is_offline=True)
+    cause = translatable("broker {broker_id} lost a log directory") if lost else translatable("a replica on broker {broker_id} is back")
+    return Plan(records=[*lost, *_marked(controller, broker_id, online, is_offline=False)], cause=cause.format(broker_id=broker_id))
+
+
+def _marked(
+    controller: QuorumController, broker_id: int, replicas: Sequence[TopicIdPartition], *, is_offline: bool
+) -> list[PartitionChangeRecord]:
+    records = []
+    for topic_id, partition_id in replicas:
+        topic = controller.image.topic_by_id(topic_id)
+        if topic is None or (partition := topic.partitions.get(partition_id)) is None or broker_id not in partition.replicas:
+            continue
+        if (partition.directory_of(broker_id) == DIRECTORY_LOST) != is_offline:
+            directory = DIRECTORY_LOST if is_offline else DIRECTORY_MIGRATING
+            records.append(controller.elections.with_directory(topic, partition_id, broker_id, directory))
+    return list(filter(None, records))
