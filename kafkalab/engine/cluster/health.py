@@ -27,10 +27,10 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     running = [node for node in nodes if node.state == "running"]
     if not only_running and len(running) < len(nodes):
         return joined(_state_of(translatable("node"), node) for node in nodes if node.state != "running")
-    for node in (node for node in running if ZOOKEEPER in node.roles):
-        level = levels.get(EnsembleKey(node.node_id))
-        if not isinstance(level, EnsembleLevel) or level.state not in ("following", "leading"):
-            return translatable("ZooKeeper node {node_id} belongs to no majority with a leader").format(node_id=node.node_id)
+    if missing := _why_ensemble_unhealthy(
+        [node.node_id for node in running if ZOOKEEPER in node.roles], levels, needs_all=not only_running
+    ):
+        return missing
     controller_id, epoch = active_controller(levels)
     if controller_id == -1 and not any("controller" in node.roles for node in nodes):
         return translatable("no broker is the controller (epoch {epoch})").format(epoch=epoch)
@@ -42,6 +42,17 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
         if "broker" in node.roles and (missing := why_out_of_service(node, levels)):
             return missing
     return _unhealthy_partitions(levels) if partitions else None
+
+
+def _why_ensemble_unhealthy(servers: Sequence[int], levels: Mapping[LevelKey, Level], *, needs_all: bool) -> str | None:
+    known = {one: level for one in servers if isinstance(level := levels.get(EnsembleKey(one)), EnsembleLevel)}
+    # A leader that was cut off believes in itself until syncLimit has passed.
+    epoch = max((level.epoch for level in known.values()), default=0)
+    states = {one: level.state for one, level in known.items() if level.epoch == epoch}
+    if servers and "leading" not in states.values():
+        return translatable("no ZooKeeper node leads the ensemble")
+    apart = [one for one in servers if needs_all and states.get(one) not in ("following", "leading")]
+    return translatable("ZooKeeper node {node_id} does not follow the leader").format(node_id=apart[0]) if apart else None
 
 
 def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:

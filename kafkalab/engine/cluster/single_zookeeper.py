@@ -15,6 +15,7 @@ from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.endpoints import LOCALHOST, ZOOKEEPER_PEER_LISTENER, Endpoint
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.server.node_spec import NodeSpec
+from kafkalab.engine.zookeeper.server.settings import ZooKeeperSettings
 
 _log = logging.getLogger(__name__)
 
@@ -41,6 +42,7 @@ def single_zookeeper_spec(settings: Mapping[str, str]) -> NodeSpec:
     :raises HostError: when a host is not allowed.
     """
     _check_unused({key: value for key, value in settings.items() if key not in SERVER_KEYS and not _READ_HERE.fullmatch(key)})
+    ZooKeeperSettings.parse(settings)
     if not settings.get("dataDir"):
         raise ConfigError("dataDir", None, "dataDir is not set")
     data_dir = Path(settings["dataDir"]).absolute()

@@ -140,6 +140,8 @@ class LogAccess:
         with self._supervisor.changed:
             node = self._supervisor.node(replica.node_id)
             state, runner = node.state, node.runner
+        if node.spec.is_zookeeper:
+            raise HostError(translatable("Node {node_id} has no replica of {name}.").format(node_id=replica.node_id, name=replica.tp))
         if state is not RunState.RUNNING or runner is None:
             raise replica.refusal(translatable("The broker is not running; it is {state}.").format(state=translatable(state.value)))
         try:

@@ -17,7 +17,17 @@ FIRST_ZOOKEEPER_ID: Final = 201
 DEFAULT_ZOOKEEPER_PORT: Final = 2181
 CLIENT_ADDRESS: Final = "clientPortAddress"
 SERVER_KEYS: Final = frozenset(
-    {"tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "snapCount", "jute.maxbuffer", CLIENT_ADDRESS}
+    {
+        "tickTime",
+        "initLimit",
+        "syncLimit",
+        "minSessionTimeout",
+        "maxSessionTimeout",
+        "snapCount",
+        "autopurge.snapRetainCount",
+        "jute.maxbuffer",
+        CLIENT_ADDRESS,
+    }
 )
 """The settings that go to the ensemble's servers instead of the brokers."""
 SERVER_DEFAULTS: Final[Mapping[str, str]] = {"tickTime": "250", "initLimit": "40", "syncLimit": "8", "maxSessionTimeout": "60000"}

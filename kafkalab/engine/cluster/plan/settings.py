@@ -88,6 +88,9 @@ def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool
     settings = {**lab_defaults(brokers), **{key: value for key, value in config.items() if key not in elsewhere}}
     session_ms = BrokerConfig(settings).get_int("broker.session.timeout.ms")
     if on_zookeeper:
+        from kafkalab.engine.zookeeper.server.settings import ZooKeeperSettings
+
+        ZooKeeperSettings.parse(ensemble_settings(config))
         # Kafka's default is twice as long. With one timeout, the failovers of the two modes can be compared.
         settings.setdefault("zookeeper.session.timeout.ms", str(session_ms))
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)
