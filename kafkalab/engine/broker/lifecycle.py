@@ -8,6 +8,7 @@ the controller has unfenced it. To leave, it requests a controlled shutdown. A b
 from __future__ import annotations
 
 import logging
+import math
 import uuid
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
@@ -90,11 +91,14 @@ class BrokerLifecycle:
         on_running: Callable[[], None],
         on_failed: Callable[[str], None],
         is_ready: Callable[[], bool] = lambda: True,
+        zookeeper_level: int | None = None,
     ) -> None:
         """
         :param on_running: called once, when the broker is unfenced.
         :param on_failed: called with the reason when it gives up.
         :param is_ready: returns whether all replicas of the broker are open. The broker stays fenced until then.
+        :param zookeeper_level: the only metadata.version of a migrating broker that is still in ZooKeeper mode (KIP-866). Such a broker
+            replays no metadata log, names no directories, and never gives up, because it may have a controller in ZooKeeper.
         """
         self._node_id = node_id
         self._cluster_id = cluster_id
@@ -109,6 +113,8 @@ class BrokerLifecycle:
         self._on_running = on_running
         self._on_failed = on_failed
         self._is_ready = is_ready
+        self._is_zk_broker = zookeeper_level is not None
+        self._features = SUPPORTED_FEATURES if zookeeper_level is None else {METADATA_VERSION_FEATURE: (zookeeper_level, zookeeper_level)}
         self._interval_ms = float(config.get_int("broker.heartbeat.interval.ms"))
         session_ms = config.get_int("broker.session.timeout.ms")
         # If a controller disappears, there must be time left in the session to reach another one (KAFKA-14392).
@@ -136,7 +142,8 @@ class BrokerLifecycle:
         """Start to register, with retries until there is an active controller."""
         self.state = BrokerState.STARTING
         self._started_ms = self._clock.now_ms()
-        self._deadline_ms = self._started_ms + self._config.get_int("initial.broker.registration.timeout.ms")
+        patience_ms = math.inf if self._is_zk_broker else self._config.get_int("initial.broker.registration.timeout.ms")
+        self._deadline_ms = self._started_ms + patience_ms
         self._register()
 
     def _register(self) -> None:
@@ -159,12 +166,11 @@ class BrokerLifecycle:
                 for name, (host, port) in self._listeners.items()
             ],
             "features": [
-                {"name": name, "min_supported_version": low, "max_supported_version": high}
-                for name, (low, high) in SUPPORTED_FEATURES.items()
+                {"name": name, "min_supported_version": low, "max_supported_version": high} for name, (low, high) in self._features.items()
             ],
             "rack": rack if isinstance(rack := self._config.get("broker.rack"), str) else None,
-            "is_migrating_zk_broker": False,
-            "log_dirs": self._directories.live_ids,
+            "is_migrating_zk_broker": self._is_zk_broker,
+            "log_dirs": [] if self._is_zk_broker else self._directories.live_ids,
             "previous_broker_epoch": self._previous_broker_epoch,
         }
 
@@ -174,6 +180,10 @@ class BrokerLifecycle:
         if response is not None and response.error_code == Errors.NONE:
             self.broker_epoch = response.broker_epoch
             log.debug("broker %d is registered with epoch %d", self._node_id, self.broker_epoch)
+            if self._is_zk_broker:
+                self._run()
+                self._heartbeat()
+                return
             self.state = BrokerState.RECOVERY
             # The registration's record may have been replayed before the response arrived.
             self._look(self._image)

@@ -1,9 +1,12 @@
-"""The cores that only a controller has, connected to each other: the quorum controller and its registration."""
+"""The cores that only a controller has, connected to each other: the quorum controller, its registration, and the
+driver of a migration from ZooKeeper.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.controller_registrar import ControllerRegistrar
 from kafkalab.engine.broker.handlers import handlers_of
@@ -13,6 +16,7 @@ from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
 from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
 from kafkalab.engine.metadata.loader import MetadataLoader
@@ -23,6 +27,9 @@ from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.security.protocols import protocol_of
 from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
+
+if TYPE_CHECKING:
+    from kafkalab.engine.migration.driver import MigrationDriver
 
 
 class ControllerCores:
@@ -43,6 +50,13 @@ class ControllerCores:
     ) -> None:
         spec, config, image, sink = context.spec, context.config, context.image, context.sink
         clock, rng = context.machine.clock, context.machine.rng
+        is_migrating = spec.mode is not MetadataMode.KRAFT
+        if is_migrating:
+            # Imported here, so that a KRaft cluster loads nothing of ZooKeeper.
+            from kafkalab.engine.migration.driver import BOOTSTRAP_RECORDS
+            from kafkalab.engine.server.zookeeper.migration import start_driver
+
+            bootstrap = BOOTSTRAP_RECORDS
         self.controller = QuorumController(
             node_id=spec.node_id,
             cluster_id=spec.cluster_id,
@@ -55,6 +69,7 @@ class ControllerCores:
             bootstrap=bootstrap,
             in_transaction=lambda: loader.in_transaction,
             file_names=context.machine.file_names(metadata_dir),
+            is_migrating=is_migrating,
         )
         self._incarnation_id = own_incarnation_id(rng)
         authorizer = authorizer_of(config, lambda: self._is_caught_up(raft))
@@ -63,6 +78,10 @@ class ControllerCores:
             loader.add_publisher(authorizer)
         loader.controller = self.controller
         loader.add_publisher(self.controller)
+        self.driver: MigrationDriver | None = None
+        if is_migrating:
+            loader.controller = self.driver = start_driver(context, connections, self.controller)
+            loader.add_publisher(self.driver)
         services = ControllerServices(
             node_id=spec.node_id,
             cluster_id=spec.cluster_id,
@@ -87,6 +106,7 @@ class ControllerCores:
             clock=clock,
             channel=connections.controller_channel(f"controller-{spec.node_id}-registration", raft),
             protocol=protocol_of(config, endpoint.name),
+            is_migrating=is_migrating,
         )
         loader.add_publisher(self._registrar)
 
@@ -104,6 +124,8 @@ class ControllerCores:
         return registration is not None and registration.incarnation_id == self._incarnation_id
 
     def close(self) -> None:
-        """Stop both cores."""
+        """Stop the cores."""
+        if self.driver is not None:
+            self.driver.close()
         self.controller.close()
         self._registrar.close()

@@ -102,6 +102,8 @@ class ControllerElection:
         self._retried_ms = -math.inf
         self.controller_epoch = 0
         """The highest that this broker has seen."""
+        self.yields_to_quorum = False
+        """Set on a migrating broker: it stands only while ``/migration`` does not exist, even if ``/controller`` was deleted."""
         self._predecessor_id = -1
         self._is_racing = False
         self._is_elected = False
@@ -167,7 +169,10 @@ class ControllerElection:
         self.controller_epoch = max(self.controller_epoch, stored)
         if controller.error == ZkCode.NO_NODE:
             self._note_controller(-1, translatable("/controller was deleted"))
-            self._race(epoch)
+            if self.yields_to_quorum:
+                self._client.exists(paths.MIGRATION, partial(self._race_unless_claimed, self._latest_look, epoch), self._migration_changed)
+            else:
+                self._race(epoch)
         elif controller.stat is None or controller.stat.ephemeral_owner != self._client.session_id:
             winner_id, kraft_epoch = values.controller_of(controller.data) or (-1, -1)
             # This broker's id is there while the session of its previous process lasts.
@@ -182,6 +187,13 @@ class ControllerElection:
             self._client.multi([*fence, ZkRequest(OpCode.DELETE, paths.CONTROLLER)], self._raced)
         elif self._term is None:
             self._take_over(epoch.stat.version)
+
+    def _race_unless_claimed(self, look: object, epoch: ZkReply, migration: ZkReply) -> None:
+        if look is self._latest_look and self._pusher is not None and migration.error == ZkCode.NO_NODE:
+            self._race(epoch)
+
+    def _migration_changed(self, _event: WatchEvent) -> None:
+        self._look()
 
     def _race(self, epoch: ZkReply) -> None:
         self._is_racing = True
@@ -240,7 +252,7 @@ class ControllerElection:
             self._tell("read", znodes=znodes, partitions=self._partition_count())
 
         def plan_takeover() -> Plan:
-            plan = liveness.plan_takeover(self.controller, live, tree)
+            plan = liveness.plan_takeover(self.image, self.controller.elections, live, tree)
             plan.on_committed = lambda _offset: None if self._pusher is None else self._pusher.became_leader(epoch)
             return plan
 

@@ -15,9 +15,10 @@ from kafkalab.engine.common.ids import ZERO_UUID, TopicIdPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller import brokers
 from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.elections import PartitionElections
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.controller.partition_change import PartitionTarget
-from kafkalab.engine.metadata.image import PartitionRegistration
+from kafkalab.engine.metadata.image import MetadataImage, PartitionRegistration
 from kafkalab.engine.protocol.metadata_records import (
     DIRECTORY_LOST,
     DIRECTORY_MIGRATING,
@@ -48,9 +49,9 @@ def broker_records(live: LiveBrokers, metadata: Sequence[MetadataRecord], predec
     ]
 
 
-def plan_takeover(controller: QuorumController, live: LiveBrokers, tree: CopiedTree) -> Plan:
+def plan_takeover(image: MetadataImage, elections: PartitionElections, live: LiveBrokers, tree: CopiedTree) -> Plan:
     """Catch up with the brokers that have died, come or restarted while there was no controller."""
-    image, elections, rules = controller.image, controller.elections, controller.elections.rules()
+    rules = elections.rules()
     gone = [broker.broker_id for broker in image.alive_brokers() if broker.broker_id not in live]
     records: list[MetadataRecord] = [FenceBrokerRecord(id=broker_id, epoch=NO_EPOCH) for broker_id in gone]
     causes: dict[TopicIdPartition, str] = {}

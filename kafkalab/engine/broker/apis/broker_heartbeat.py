@@ -77,7 +77,7 @@ def _cordon(controller: QuorumController, broker: BrokerRegistration, directorie
 def _answer(
     controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, request: BrokerHeartbeatRequest
 ) -> Plan[BrokerHeartbeatResponse.Body]:
-    # A broker in ZooKeeper mode has no metadata offset. It asks to stay fenced until the state was pushed to it.
+    # A broker in ZooKeeper mode has no metadata offset. The state is pushed to it once it is unfenced.
     registered_at = controller.image.broker_record_offset(broker.broker_id)
     is_caught_up = broker.is_migrating_zk_broker or request.current_metadata_offset >= registered_at
     if broker.fenced:

@@ -1,0 +1,331 @@
+"""The migration driver on a KRaft controller (KIP-866). It works while its node leads the quorum.
+
+It waits until all controllers and brokers are ready, claims ``/controller``, and copies the metadata into the log. From then on
+each committed change is written to ZooKeeper, and then pushed to the brokers that are still in ZooKeeper mode. After a new leader,
+an expired session or a write that has failed, it claims again and writes whatever the tree lacks.
+
+For a rollback the controller stays inactive, so that the metadata stands still. The driver brings ZooKeeper up to date and only then
+releases ``/controller``: the next controller must not find an ISR or an epoch that brokers have left behind.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Iterable
+from functools import partial
+from typing import Final, ParamSpec
+
+from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.controller.activation import feature_records
+from kafkalab.engine.controller.controller import COPY_METADATA, QuorumController
+from kafkalab.engine.controller.operation import Plan
+from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDelta, MetadataImage
+from kafkalab.engine.migration.claim import CLAIMED_PATHS, ControllerClaim, claim, claiming_epoch, is_claimed, migration_value, release
+from kafkalab.engine.migration.copy import copy_records
+from kafkalab.engine.protocol.metadata_records import POST_MIGRATION, PRE_MIGRATION, ZkMigrationStateRecord
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.migration import DriverState, MetadataCopied, MigrationDriverKey, MigrationDriverLevel, MigrationStateChanged
+from kafkalab.engine.zk_broker.election import ZOOKEEPER_METADATA_VERSION
+from kafkalab.engine.zk_broker.pusher import MetadataPusher
+from kafkalab.engine.znodes import paths, reader
+from kafkalab.engine.znodes.tree import CopiedTree, TreeReading, read_tree
+from kafkalab.engine.znodes.writer import ZnodeWriter
+from kafkalab.engine.zookeeper.client import SessionChange, ZooKeeperClient
+from kafkalab.engine.zookeeper.wire import WatchEvent, ZkReply
+
+log = logging.getLogger(__name__)
+
+BOOTSTRAP_RECORDS: Final = (
+    *feature_records({METADATA_VERSION_FEATURE: ZOOKEEPER_METADATA_VERSION}),
+    ZkMigrationStateRecord(zk_migration_state=PRE_MIGRATION),
+)
+"""The first records of a quorum that a migration has started."""
+RETRY_MS: Final = 200.0
+
+_Arguments = ParamSpec("_Arguments")
+
+
+class MigrationDriver:
+    """A publisher of the loader, after the controller. The loader tells it about leadership, and it tells the controller.
+
+    :param make_pusher: makes the pusher for an image, which has the metadata as far as it is written to ZooKeeper.
+    :param hands_back: the migration is being rolled back.
+    """
+
+    def __init__(
+        self,
+        *,
+        controller: QuorumController,
+        client: ZooKeeperClient,
+        clock: Clock,
+        sink: TelemetrySink,
+        make_pusher: Callable[[MetadataImage], MetadataPusher],
+        hands_back: bool = False,
+    ) -> None:
+        self._controller = controller
+        self._image = controller.image
+        self._client = client
+        self._clock = clock
+        self._sink = sink
+        self._hands_back = hands_back
+        self._written = MetadataImage()
+        self._pusher = make_pusher(self._written)
+        self._writer: ZnodeWriter | None = None
+        self._retry = Alarm(clock)
+        self._epoch = -1
+        self._attempt = 0
+        """Callbacks of earlier attempts are ignored."""
+        self._awaited: tuple[int, ...] = ()
+        self._changed_at = self._written_at = -1
+        self._is_writing = False
+        self.state = DriverState.INACTIVE
+        client.add_listener(self._session_changed)
+
+    # --- what the node tells -----------------------------------------------------------------------
+
+    def became_leader(self, epoch: int) -> None:
+        """This node leads the quorum, and the image has all records committed before."""
+        if not self._hands_back:
+            self._controller.became_leader(epoch)
+        self._epoch = epoch
+        self._begin()
+
+    def resigned(self) -> None:
+        """This node is no longer the leader."""
+        self.close()
+        self._controller.resigned()
+        self._sink.level(MigrationDriverKey(self._controller.node_id), None)
+
+    def close(self) -> None:
+        """Stop writing and pushing."""
+        self._end_attempt()
+        self._pusher.resigned()
+        self._epoch, self.state = -1, DriverState.INACTIVE
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """Write a change to ZooKeeper; or, before the copy, look whether it is the registration that was missing."""
+        if self.state in (DriverState.WAIT_FOR_CONTROLLER_QUORUM, DriverState.WAIT_FOR_BROKERS):
+            if delta.changed_controllers or delta.changed_brokers:
+                self._begin()
+        elif self._writer is not None and not delta.is_empty:
+            self._changed_at = image.offset
+            self._writer.publish(delta, image)
+            self._push_when_written()
+            self._report()
+
+    def _session_changed(self, change: SessionChange) -> None:
+        if change is SessionChange.EXPIRED and self.state not in (DriverState.INACTIVE, DriverState.HANDED_BACK):
+            self._begin_again("its ZooKeeper session has expired")
+
+    # --- attempts ----------------------------------------------------------------------------------
+
+    def _begin(self) -> None:
+        self._end_attempt()
+        if self._image.zk_migration_state == POST_MIGRATION:
+            return
+        if self._hands_back or not self._controller.awaits_metadata:
+            self._become_controller()
+            return
+        ready = {one.controller_id for one in self._image.controllers.values() if one.zk_migration_ready}
+        if missing := self._controller.raft.voter_ids - ready:
+            self._enter(DriverState.WAIT_FOR_CONTROLLER_QUORUM, missing)
+        else:
+            self._enter(DriverState.WAIT_FOR_BROKERS, self._awaited if self.state is DriverState.WAIT_FOR_BROKERS else ())
+            self._look_for_brokers()
+
+    def _begin_again(self, why: str) -> None:
+        log.info("controller %d begins its part of the migration again: %s", self._controller.node_id, why)
+        self._end_attempt()
+        if self.state is not DriverState.WAIT_FOR_CONTROLLER_QUORUM and self.state is not DriverState.WAIT_FOR_BROKERS:
+            self._enter(DriverState.BECOME_CONTROLLER)
+        self._retry.set(RETRY_MS, self._begin)
+
+    def _end_attempt(self) -> None:
+        self._attempt += 1
+        self._retry.cancel()
+        if self._writer is not None:
+            self._writer.close()
+        self._writer, self._is_writing, self._written_at = None, False, -1
+
+    def _in_attempt(self, callback: Callable[_Arguments, None]) -> Callable[_Arguments, None]:
+        attempt = self._attempt
+
+        def call(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> None:
+            if attempt == self._attempt:
+                callback(*args, **kwargs)
+
+        return call
+
+    # --- before the copy ---------------------------------------------------------------------------
+
+    def _look_for_brokers(self) -> None:
+        """Every broker that is alive or has a replica must have registered: the others could not be reached after the claim."""
+        tree, needed = CopiedTree(), set[int]()
+        ready = {broker.broker_id for broker in self._image.alive_brokers()}
+
+        def read_topics(names: list[str]) -> None:
+            for name in names:
+                reading.znode(paths.topic(name))
+
+        def read_brokers(names: list[str]) -> None:
+            needed.update(int(name) for name in names if name.isascii() and name.isdecimal())
+            if ready and needed <= ready:
+                reading.folder(paths.TOPICS, read_topics)
+
+        def decide() -> None:
+            for topic in filter(None, (reader.stored_topic(tree, name) for name in tree.children(paths.TOPICS))):
+                needed.update(replica for partition in topic.partitions for replica in partition.replicas)
+            # After a claim the cluster has no other controller, so waiting would help no broker.
+            if is_claimed(tree) or (ready and needed <= ready):
+                self._become_controller()
+            else:
+                self._enter(DriverState.WAIT_FOR_BROKERS, needed - ready)
+
+        reading = TreeReading(self._client, tree, self._in_attempt(decide))
+        reading.znode(paths.CONTROLLER)
+        reading.folder(paths.BROKER_IDS, read_brokers, self._brokers_changed)
+
+    def _brokers_changed(self, _event: WatchEvent) -> None:
+        if self.state is DriverState.WAIT_FOR_BROKERS:
+            self._begin()
+
+    def _become_controller(self) -> None:
+        self._enter(DriverState.BECOME_CONTROLLER)
+        # The server may be behind the ensemble's leader.
+        self._client.sync(paths.CONTROLLER)
+        read_tree(self._client, CLAIMED_PATHS, self._in_attempt(self._claim))
+
+    def _claim(self, tree: CopiedTree) -> None:
+        if self._hands_back and not is_claimed(tree):
+            self._enter(DriverState.HANDED_BACK)
+        elif claiming_epoch(tree) > self._epoch:
+            self._begin_again(f"/controller names the later quorum epoch {claiming_epoch(tree)}")
+        else:
+            held = claim(tree, self._controller.node_id, self._epoch, self._clock.wall_ms())
+            self._client.multi(held.operations, self._in_attempt(partial(self._claimed, held)))
+
+    def _claimed(self, held: ControllerClaim, reply: ZkReply) -> None:
+        if reply.failure:
+            self._begin_again(f"the claim of /controller has failed with error {reply.failure}")
+            return
+        lost = self._in_attempt(self._begin_again)
+        self._client.exists(paths.CONTROLLER, None, lambda _event: lost("/controller has changed"))
+        if not self._controller.awaits_metadata:
+            self._sync(held)
+        elif self._hands_back:
+            self._release(held)
+        else:
+            self._enter(DriverState.ZK_MIGRATION)
+            copy = partial(self._copy, held, self._broker_epochs(), self._clock.now_ms())
+            read_tree(self._client, paths.METADATA_ROOTS, self._in_attempt(copy))
+
+    def _broker_epochs(self) -> dict[int, int]:
+        return {broker_id: broker.broker_epoch for broker_id, broker in self._image.brokers.items()}
+
+    def _copy(self, held: ControllerClaim, broker_epochs: dict[int, int], began_ms: float, tree: CopiedTree) -> None:
+        controller, image = self._controller, self._image
+
+        def plan() -> Plan:
+            # The tree does not tell that a broker has restarted since it was read.
+            if not controller.awaits_metadata or broker_epochs != self._broker_epochs():
+                return Plan()
+            records = copy_records(tree, image, controller.config, controller.node_id)
+            return Plan(records=records, on_committed=lambda _offset: tell(len(records)))
+
+        def tell(records: int) -> None:
+            self._sink.emit(
+                MetadataCopied(
+                    at_ms=self._clock.wall_ms(),
+                    node_id=controller.node_id,
+                    records=records,
+                    topics=len(image.topics_by_id),
+                    partitions=sum(len(topic.partitions) for topic in image.topics_by_id.values()),
+                    took_ms=self._clock.now_ms() - began_ms,
+                )
+            )
+
+        def done(_outcome: object) -> None:
+            if controller.awaits_metadata:
+                self._begin_again("the copy was not committed")
+            else:
+                self._write(held, tree)
+
+        controller.submit(COPY_METADATA, plan, self._in_attempt(done), self._in_attempt(done))
+
+    # --- after the copy ----------------------------------------------------------------------------
+
+    def _sync(self, held: ControllerClaim) -> None:
+        self._enter(DriverState.SYNC_KRAFT_TO_ZK)
+        read_tree(self._client, paths.METADATA_ROOTS, self._in_attempt(partial(self._write, held)))
+
+    def _write(self, held: ControllerClaim, tree: CopiedTree) -> None:
+        node_id = self._controller.node_id
+        self._changed_at = self._image.offset
+        self._enter(DriverState.SYNC_KRAFT_TO_ZK)
+        self._writer = writer = ZnodeWriter(
+            self._client,
+            tree,
+            controller_epoch=held.controller_epoch,
+            epoch_version=held.epoch_version,
+            on_failed=self._begin_again,
+            marks=lambda image: {paths.MIGRATION: migration_value(node_id, self._epoch, image.offset, image.epoch)},
+        )
+        writer.sync(self._image)
+        if self._hands_back:
+            writer.when_written(partial(self._release, held))
+        else:
+            self._push_when_written(partial(self._push_all, held))
+
+    def _push_when_written(self, then: Callable[[], None] = lambda: None) -> None:
+        """A broker reads a new topic's settings from ZooKeeper when the topic is pushed, so the pushes follow the writes."""
+        if self._is_writing or self._writer is None:
+            return
+        self._is_writing = True
+
+        def push(image: MetadataImage, offset: int) -> None:
+            delta = MetadataDelta()
+            for _ in self._written.replace_with(image, delta):
+                pass
+            self._pusher.publish(delta, self._written)
+            self._is_writing, self._written_at = False, offset
+            then()
+            if offset != self._changed_at:
+                self._push_when_written()
+            self._report()
+
+        self._writer.when_written(partial(push, self._image.copy(), self._changed_at))
+
+    def _push_all(self, held: ControllerClaim) -> None:
+        self._enter(DriverState.KRAFT_CONTROLLER_TO_BROKER_COMM)
+        self._pusher.became_leader(held.controller_epoch)
+        self._pusher.when_pushed(self._in_attempt(partial(self._enter, DriverState.DUAL_WRITE)))
+
+    def _release(self, held: ControllerClaim) -> None:
+        def released(reply: ZkReply) -> None:
+            if reply.failure:
+                self._begin_again(f"the release of /controller has failed with error {reply.failure}")
+            else:
+                self._enter(DriverState.HANDED_BACK)
+
+        # So that the watch on /controller is ignored.
+        self._end_attempt()
+        self._client.multi(release(held), self._in_attempt(released))
+
+    # --- telemetry ---------------------------------------------------------------------------------
+
+    def _enter(self, state: DriverState, awaited: Iterable[int] = ()) -> None:
+        if state is not self.state:
+            self._sink.emit(MigrationStateChanged(at_ms=self._clock.wall_ms(), node_id=self._controller.node_id, state=state))
+        self.state, self._awaited = state, tuple(sorted(awaited))
+        self._report()
+
+    def _report(self) -> None:
+        level = MigrationDriverLevel(
+            state=self.state,
+            epoch=self._epoch,
+            is_copied=not self._controller.awaits_metadata,
+            awaited=self._awaited,
+            kraft_offset=self._changed_at,
+            zookeeper_offset=self._written_at,
+        )
+        self._sink.level(MigrationDriverKey(self._controller.node_id), level)

@@ -1,0 +1,120 @@
+"""Connects what nodes add during a migration from ZooKeeper: the driver on a controller, and the heartbeats of a broker."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from kafkalab.engine.broker.controller_channel import ControllerChannel
+from kafkalab.engine.broker.lifecycle import BrokerLifecycle, BrokerState
+from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.metadata_mode import MetadataMode
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.log.manager.manager import LogManager
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.migration.controller_finder import ControllerFinder
+from kafkalab.engine.migration.driver import MigrationDriver
+from kafkalab.engine.replica.manager import ReplicaManager
+from kafkalab.engine.server.membership import Lifecycle
+from kafkalab.engine.server.node_connections import NodeConnections, broker_address
+from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
+from kafkalab.engine.zk_broker.election import ZOOKEEPER_METADATA_VERSION
+from kafkalab.engine.zk_broker.pusher import MetadataPusher
+
+
+def start_driver(context: NodeContext, connections: NodeConnections, controller: QuorumController) -> MigrationDriver:
+    """The driver with its session. Every controller has one, so that a new leader need not connect first."""
+    spec, clock, client = context.spec, context.machine.clock, connections.zookeeper_client()
+
+    def make_pusher(image: MetadataImage) -> MetadataPusher:
+        return MetadataPusher(
+            controller_id=spec.node_id,
+            image=image,
+            clock=clock,
+            network=connections.network(f"controller-{spec.node_id}-pusher", partial(broker_address, spec, image)),
+            listener_name=spec.inter_broker_listener,
+            is_kraft_controller=True,
+            is_recipient=lambda broker: broker.is_migrating_zk_broker,
+        )
+
+    hands_back = spec.mode is MetadataMode.ZOOKEEPER
+    driver = MigrationDriver(
+        controller=controller, client=client, clock=clock, sink=context.sink, make_pusher=make_pusher, hands_back=hands_back
+    )
+    client.start()
+    return driver
+
+
+class MigratingMembership(ZooKeeperMembership):
+    """A broker on ZooKeeper that also registers with the quorum, and obeys whichever controller has the higher epoch."""
+
+    def join(self, logs: LogManager, replicas: ReplicaManager) -> Lifecycle:
+        context, spec = self._context, self._context.spec
+        finder = self._finder(f"broker-{spec.node_id}-heartbeat")
+        self.election.yields_to_quorum = True
+        self._in_quorum = BrokerLifecycle(
+            node_id=spec.node_id,
+            cluster_id=spec.cluster_id,
+            incarnation_id=own_incarnation_id(context.machine.rng),
+            directories=logs.directories,
+            previous_broker_epoch=-1,
+            listeners={endpoint.name: endpoint.advertised for endpoint in spec.broker_endpoints if endpoint.advertised is not None},
+            config=context.config,
+            clock=context.machine.clock,
+            channel=self._connections.channel(finder, finder),
+            image=context.image,
+            on_running=lambda: None,
+            on_failed=context.fail,
+            zookeeper_level=ZOOKEEPER_METADATA_VERSION,
+        )
+        return super().join(logs, replicas)
+
+    def controller_channel(self, purpose: str) -> ControllerChannel:
+        return self._connections.channel(self._finder(purpose), self)
+
+    def _finder(self, purpose: str) -> ControllerFinder:
+        context, voters = self._context, self._context.spec.voters
+        return ControllerFinder(
+            voters,
+            to_voters=self._connections.network(purpose, voters.get, to_controllers=True),
+            to_brokers=self._connections.network(purpose, partial(broker_address, context.spec, context.image)),
+            pushed_by=lambda: self.receiver.controller_id,
+        )
+
+    @property
+    def broker_epoch(self) -> int:
+        return self._epoch_with(self.receiver.is_kraft_controller)
+
+    def _epoch_with(self, is_kraft_controller: bool) -> int:
+        return self._in_quorum.broker_epoch if is_kraft_controller else super()._epoch_with(False)
+
+    def start(self) -> None:
+        super().start()
+        self._end_if_directory_failed()
+
+    def _registered(self) -> None:
+        super()._registered()
+        # Not earlier: the quorum counts on the broker from its registration on, and the copy must find its znode.
+        if self._in_quorum.state is BrokerState.NOT_RUNNING:
+            self._in_quorum.start()
+
+    def directories_changed(self) -> None:
+        super().directories_changed()
+        self._end_if_directory_failed()
+
+    def _end_if_directory_failed(self) -> None:
+        """As in Kafka: the quorum does not know which replicas were in the directory, so the broker would stay their leader."""
+        if self._logs.directories.failures:
+            self._context.fail(translatable("a log directory has failed, which a broker in migration cannot report to the controllers"))
+
+    def begin_controlled_shutdown(self, on_stopped: Callable[[], None]) -> None:
+        if self.receiver.is_kraft_controller:
+            self._in_quorum.begin_controlled_shutdown(on_stopped)
+        else:
+            super().begin_controlled_shutdown(on_stopped)
+
+    def close(self) -> None:
+        super().close()
+        self._in_quorum.close()
