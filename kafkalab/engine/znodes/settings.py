@@ -126,7 +126,7 @@ def settings_value(image: MetadataImage, path: str, acls: AclsByPath) -> bytes |
         return to_json({"version": 1, "acls": rows}) if rows else None
     owner = owner_of(path)
     if isinstance(owner, ConfigResource):
-        return to_json({"version": 1, "config": image.config(*owner)})
+        return to_json({"version": 1, "config": dict(image.config(*owner))})
     assert owner is not None, f"{path} holds no settings"
     entries = {key: str(int(limit) if key in _WHOLE_QUOTAS else limit) for key, limit in image.client_quotas.get(owner, {}).items()}
     for mechanism, one in _credentials(image, owner).items():
