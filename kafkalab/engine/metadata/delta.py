@@ -39,6 +39,10 @@ class MetadataDelta:
     changed_scram_credentials: set[ScramKey] = field(default_factory=set)
     changed_tokens: set[str] = field(default_factory=set)
     producer_ids_changed: bool = False
+    missed_topics: frozenset[uuid.UUID] = frozenset()
+    """On ZooKeeper: deleted topics that are only missing from the controller's full state. Their logs are set aside, not deleted."""
+    unreadable_topics: frozenset[str] = frozenset()
+    """On ZooKeeper: topics whose znodes the controller cannot read. Their logs are not strays."""
 
     @property
     def is_empty(self) -> bool:

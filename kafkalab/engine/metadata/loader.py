@@ -128,6 +128,11 @@ class MetadataLoader:
         self.snapshots_read += 1
         self._publish(delta)
 
+    def publish(self, delta: MetadataDelta) -> None:
+        """On a broker without a metadata log: the caller has changed the image. Its offset counts these calls."""
+        self.image.offset += 1
+        self._publish(delta)
+
     def _publish(self, delta: MetadataDelta) -> None:
         self._publishing = True
         try:

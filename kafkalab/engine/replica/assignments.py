@@ -10,7 +10,7 @@ import logging
 import uuid
 from collections.abc import Callable
 from itertools import islice
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Protocol
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import ZERO_UUID
@@ -32,6 +32,16 @@ _SETTLED: Final = frozenset({Errors.NONE, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOW
 
 Replica = tuple[uuid.UUID, int]
 """Topic id and partition."""
+
+
+class DirectoryReports(Protocol):
+    """Is told where replicas are, and which are lost: :class:`DirectoryAssignments`, or its counterpart on ZooKeeper."""
+
+    def report(self, replica: Replica, directory: uuid.UUID, on_recorded: Callable[[], None] | None = None) -> None: ...
+
+    def forget(self, replica: Replica) -> None: ...
+
+    def close(self) -> None: ...
 
 
 class _Assignment:

@@ -19,7 +19,7 @@ from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.metadata.image import CONFIG_TOPIC, MetadataDelta, MetadataImage
 from kafkalab.engine.protocol.metadata_records import DIRECTORY_LOST
-from kafkalab.engine.replica.assignments import DirectoryAssignments
+from kafkalab.engine.replica.assignments import DirectoryReports
 from kafkalab.engine.replica.deletion import maybe_settle_deletions
 from kafkalab.engine.replica.fetchers import ReplicaFetchers
 from kafkalab.engine.replica.levels import ReplicaLevels
@@ -73,7 +73,7 @@ class HostedReplicas:
         clock: Clock,
         log_manager: LogManager,
         fetchers: ReplicaFetchers,
-        assignments: DirectoryAssignments,
+        assignments: DirectoryReports,
         moves: LogDirMoves,
         levels: ReplicaLevels,
         quotas: ReplicationQuotas,
@@ -130,6 +130,11 @@ class HostedReplicas:
         """Whether some of the replicas assigned to this broker are not open yet."""
         return bool(self._unopened)
 
+    @property
+    def offline_replicas(self) -> Collection[PartitionKey]:
+        """The replicas whose logs cannot be used."""
+        return self._offline.keys()
+
     def close(self) -> None:
         """Open no more replicas."""
         self._reopening.close()
@@ -166,12 +171,12 @@ class HostedReplicas:
         led: list[HostedPartition] = []
         if not self.is_applied:
             self.is_applied = True
+            self._set_strays_aside(delta.unreadable_topics)
             delta = image.as_delta()
-            self._set_strays_aside()
         for topic in delta.deleted_topics.values():
             self._quotas.forget(topic.name)
             for index in topic.partitions:
-                self._remove_replica(topic.topic_id, (topic.name, index), resigned)
+                self._remove_replica(topic.topic_id, (topic.name, index), resigned, is_stray=topic.topic_id in delta.missed_topics)
         for resource in delta.changed_configs:
             if resource.type == CONFIG_TOPIC:
                 self._reconfigure(resource.name, now_ms)
@@ -218,7 +223,7 @@ class HostedReplicas:
             for listener in self._listeners:
                 listener.on_leader(partition.topic_partition, partition.leader_epoch)
 
-    def _set_strays_aside(self) -> None:
+    def _set_strays_aside(self, spared: Collection[str]) -> None:
         """Keep logs that are not replicas of this broker, under another name.
 
         Their topics were deleted or reassigned while this broker was down, or they belong to another cluster. As in Kafka,
@@ -230,13 +235,18 @@ class HostedReplicas:
             registration = topic.partitions.get(tp.partition) if topic is not None else None
             # A topic id is written to disk before the log's first record.
             is_same = topic is not None and (stray.topic_id == topic.topic_id or (stray.topic_id is None and not stray.size_bytes))
-            if registration is None or not is_same or self.node_id not in registration.replicas:
-                try:
-                    directory = self._log_manager.set_aside(tp)
-                except (ApiError, *DISK_ERRORS) as e:
-                    log.error("broker %d: the log of %s cannot be set aside: %s", self.node_id, tp, e)
-                else:
-                    log.info("broker %d: %s is not (any more) a replica of this broker: it is kept as %s", self.node_id, tp, directory)
+            if (registration is None or not is_same or self.node_id not in registration.replicas) and tp.topic not in spared:
+                self._set_aside(tp)
+
+    def _set_aside(self, tp: TopicPartition) -> None:
+        if self._log_manager.get(tp) is None:
+            return
+        try:
+            directory = self._log_manager.set_aside(tp)
+        except (ApiError, *DISK_ERRORS) as e:
+            log.error("broker %d: the log of %s cannot be set aside: %s", self.node_id, tp, e)
+        else:
+            log.info("broker %d: %s is not (any more) a replica of this broker: it is kept as %s", self.node_id, tp, directory)
 
     def _delete_log(self, tp: TopicPartition) -> None:
         try:
@@ -309,7 +319,8 @@ class HostedReplicas:
         replica_log.config = log_config
         return HostedPartition(tp, topic.topic_id, self.node_id, replica_log, self._host, high_watermark=self._high_watermarks.take(tp))
 
-    def _remove_replica(self, topic_id: uuid.UUID, key: PartitionKey, resigned: list[TopicPartition]) -> None:
+    def _remove_replica(self, topic_id: uuid.UUID, key: PartitionKey, resigned: list[TopicPartition], *, is_stray: bool = False) -> None:
+        dispose = self._set_aside if is_stray else self._delete_log
         was_offline = self._offline.pop(key, None) == topic_id
         was_unopened = (topic_id, key[1]) in self._unopened
         self._unopened.pop((topic_id, key[1]), None)
@@ -318,7 +329,7 @@ class HostedReplicas:
             tp = TopicPartition(*key)
             self._reopening.forget(key)
             self._high_watermarks.forget(tp)
-            self._delete_log(tp)
+            dispose(tp)
         if partition is None or partition.topic_id != topic_id:
             return
         del self.partitions[key]
@@ -329,7 +340,7 @@ class HostedReplicas:
         self._assignments.forget((topic_id, key[1]))
         partition.stop()
         self._levels.forget(partition)
-        self._delete_log(partition.topic_partition)
+        dispose(partition.topic_partition)
 
     def broker_config_changed(self) -> None:
         """Apply the broker's new settings, also to topics that do not override them."""

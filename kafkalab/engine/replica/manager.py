@@ -16,7 +16,7 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import INTERNAL_TOPICS, TopicPartition
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.replica.appender import ReplicaAppender
-from kafkalab.engine.replica.assignments import DirectoryAssignments
+from kafkalab.engine.replica.assignments import DirectoryAssignments, DirectoryReports
 from kafkalab.engine.replica.awaited import AwaitedFollowers
 from kafkalab.engine.replica.delayed_delete import DelayedDeletion, DeletionResult
 from kafkalab.engine.replica.deletion import delete_records
@@ -66,10 +66,12 @@ class ReplicaManager:
         network: Network,
         controller_channel: ControllerSender,
         is_caught_up: Callable[[MetadataImage], bool] = lambda image: True,
+        directory_reports: DirectoryReports | None = None,
     ) -> None:
         """
         :param is_caught_up: whether an image contains this broker's registration since its start. Earlier images are history
             that is being replayed: nothing is led, copied or deleted because of them.
+        :param directory_reports: takes the reports of replicas' directories in the place of the controller.
         """
         self.node_id = node_id
         self._clock = clock
@@ -104,7 +106,9 @@ class ReplicaManager:
             count_per_leader=config.get_int("num.replica.fetchers"),
         )
         self._isr_changes = IsrChanges(node_id=node_id, clock=clock, channel=controller_channel, broker_epoch=self.broker_epoch)
-        self._assignments = DirectoryAssignments(node_id=node_id, clock=clock, channel=controller_channel, broker_epoch=self.broker_epoch)
+        self._assignments = directory_reports or DirectoryAssignments(
+            node_id=node_id, clock=clock, channel=controller_channel, broker_epoch=self.broker_epoch
+        )
         self._moves = LogDirMoves(
             clock=clock, log_manager=log_manager, assignments=self._assignments, on_moved=self.mark_changed, quota=self.quotas.moves
         )
@@ -320,6 +324,10 @@ class ReplicaManager:
     def partitions(self) -> Iterable[HostedPartition]:
         """All hosted partitions."""
         return self._partitions.values()
+
+    def offline_replicas(self) -> Collection[PartitionKey]:
+        """The replicas of this broker whose logs cannot be used."""
+        return self._hosted.offline_replicas
 
     def upkeep(self, tp: PartitionKey) -> ReplicaUpkeep | None:
         """What the cluster's host can ask of a hosted partition; None if this broker does not have it, or has stopped."""

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Final
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.log.disk.storage import StorageError
 from kafkalab.engine.record.batch import read_header
-from kafkalab.engine.replica.assignments import DirectoryAssignments
+from kafkalab.engine.replica.assignments import DirectoryReports
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.time import Clock, Timer
@@ -49,7 +49,7 @@ class LogDirMoves:
         *,
         clock: Clock,
         log_manager: LogManager,
-        assignments: DirectoryAssignments,
+        assignments: DirectoryReports,
         on_moved: Callable[[HostedPartition], None],
         quota: ReplicationQuota,
     ) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.replica.remote import UNKNOWN_BROKER_EPOCH
+from kafkalab.engine.replica.remote import NEVER_FETCHED, UNKNOWN_BROKER_EPOCH
 
 if TYPE_CHECKING:
     from kafkalab.engine.metadata.image import MetadataImage
@@ -30,13 +30,19 @@ class RegisteredBrokers:
         return broker is not None and not broker.fenced
 
     def is_isr_eligible(self, broker_id: int, broker_epoch: int) -> bool:
-        """Whether the broker can be in an ISR: registered with that epoch, not fenced, and not shutting down."""
+        """Whether the broker can be in an ISR: registered with that epoch, not fenced, and not shutting down.
+
+        A broker on ZooKeeper does not know the epochs of others, and leaves that check to the controller.
+        """
         broker = self.image.brokers.get(broker_id)
         return (
             broker is not None
             and not broker.fenced
             and not broker.in_controlled_shutdown
-            and (broker_epoch == broker.broker_epoch or broker_epoch == UNKNOWN_BROKER_EPOCH)
+            and (
+                broker_epoch in (broker.broker_epoch, UNKNOWN_BROKER_EPOCH)
+                or (broker.broker_epoch == UNKNOWN_BROKER_EPOCH and broker_epoch != NEVER_FETCHED)
+            )
         )
 
     def is_stale(self, broker_id: int, broker_epoch: int) -> bool:
