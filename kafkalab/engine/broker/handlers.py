@@ -23,7 +23,7 @@ from kafkalab.engine.broker.access import Rule, guarded, on_cluster
 from kafkalab.engine.broker.router import ErrorResponse, Handler
 from kafkalab.engine.broker.services import ControllerServices, Services
 from kafkalab.engine.common.acls import AclOperation
-from kafkalab.engine.protocol.apis import ApiKey, served
+from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, ApiKey, served
 from kafkalab.engine.security.audit import Audit
 from kafkalab.engine.telemetry.levels import RefusalsKey
 
@@ -33,7 +33,8 @@ class _Handlers(Mapping[ApiKey, tuple[Handler, ErrorResponse]]):
 
     def __init__(self, *, on_controller: bool) -> None:
         self._on_controller = on_controller
-        self._loaded: dict[ApiKey, tuple[Handler, ErrorResponse] | None] = {spec.key: None for spec in served(on_controller=on_controller)}
+        keys = [*(spec.key for spec in served(on_controller=on_controller)), *(() if on_controller else ONLY_ON_ZOOKEEPER)]
+        self._loaded: dict[ApiKey, tuple[Handler, ErrorResponse] | None] = dict.fromkeys(keys)
 
     def __getitem__(self, key: ApiKey) -> tuple[Handler, ErrorResponse]:
         return self._loaded[key] or self._load(key)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from kafkalab.engine.broker.client_metrics import ClientMetricsManager
 from kafkalab.engine.broker.context import RequestContext, Respond
@@ -33,6 +33,30 @@ from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
     from kafkalab.engine.common.random_source import Random
+    from kafkalab.engine.protocol.messages import ControlledShutdownRequest, LeaderAndIsrRequest, StopReplicaRequest, UpdateMetadataRequest
+
+
+class PushReceiver(Protocol):
+    """Answers what a controller pushes to a broker on ZooKeeper."""
+
+    def leader_and_isr(self, ctx: RequestContext, request: LeaderAndIsrRequest) -> None: ...
+
+    def stop_replica(self, ctx: RequestContext, request: StopReplicaRequest) -> None: ...
+
+    def update_metadata(self, ctx: RequestContext, request: UpdateMetadataRequest) -> None: ...
+
+
+class ZooKeeperServices(Protocol):
+    """What only a broker on ZooKeeper has."""
+
+    @property
+    def receiver(self) -> PushReceiver: ...
+
+    @property
+    def elected_broker(self) -> int | None:
+        """The broker that is the controller, -1 if none is known; None when a KRaft controller has taken over."""
+
+    def controlled_shutdown(self, ctx: RequestContext, request: ControlledShutdownRequest) -> None: ...
 
 
 @dataclass(slots=True, kw_only=True)
@@ -51,7 +75,6 @@ class BrokerServices:
     transactions: TransactionCoordinator
     verifier: TransactionVerifier
     controller_channel: ControllerChannel
-    raft: RaftNode
     producer_ids: ProducerIds
     topic_creation: TopicCreation
     client_metrics: ClientMetricsManager
@@ -59,6 +82,16 @@ class BrokerServices:
     release: KafkaRelease | None = None
     """The older release whose versions clients are offered."""
     partition_lists: PartitionLists = field(default_factory=PartitionLists)
+    raft: RaftNode | None = None
+    zookeeper: ZooKeeperServices | None = None
+    """A broker has either this or ``raft``."""
+
+    def controller_for_clients(self, alive: list[int]) -> int:
+        """The controller's id in responses. Clients do not see KRaft controllers: any live broker forwards to the active one (KIP-590)."""
+        elected = None if self.zookeeper is None else self.zookeeper.elected_broker
+        if elected is not None:
+            return elected if elected in alive else -1
+        return self.rng.choice(alive) if alive else -1
 
 
 @dataclass(slots=True, kw_only=True)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, address_text
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.security.protocols import protocol_in
 from kafkalab.engine.server.node_spec import NodeSpec
 
@@ -19,7 +20,7 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
         "controller.quorum.voters": ",".join(f"{voter}@{host}:{port}" for voter, (host, port) in sorted(spec.voters.items())),
         "controller.quorum.bootstrap.servers": ",".join(f"{host}:{port}" for host, port in spec.bootstrap_servers),
     }
-    return {
+    settings = {
         **{name: value for name, value in quorum.items() if value},
         "process.roles": ",".join(role for role in ("broker", "controller") if role in spec.roles),
         "node.id": str(spec.node_id),
@@ -32,3 +33,11 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
         "log.dirs": ",".join(map(str, spec.directories)),
         **({} if spec.metadata_dir == spec.directories[0] else {"metadata.log.dir": str(spec.metadata_dir)}),
     }
+    if spec.mode is not MetadataMode.KRAFT:
+        settings["zookeeper.connect"] = spec.zookeeper_connect
+        settings["zookeeper.metadata.migration.enable"] = str(spec.mode is MetadataMode.MIGRATING).lower()
+        if "broker" in spec.roles:
+            del settings["process.roles"]
+    if spec.mode is MetadataMode.ZOOKEEPER:
+        del settings["controller.listener.names"]
+    return settings

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.dynamic_config import DynamicConfig
 from kafkalab.engine.broker.rules.gate import RuleGate
@@ -14,6 +14,7 @@ from kafkalab.engine.common.config import BrokerConfig, ConfigError
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.ids import METADATA_PARTITION, ZERO_UUID
+from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.coordinator.group import GroupCoordinator
@@ -22,12 +23,14 @@ from kafkalab.engine.faults.network import LinkFault
 from kafkalab.engine.log.config import LogConfig
 from kafkalab.engine.log.disk.dir_lock import DirLocked
 from kafkalab.engine.log.disk.storage import StorageError
+from kafkalab.engine.log.files.meta_properties import KRAFT_VERSION, ZOOKEEPER_VERSION
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.metadata.loader import MetadataLoader
 from kafkalab.engine.metadata.snapshot_generator import SnapshotGenerator
+from kafkalab.engine.protocol.metadata_records import MetadataRecord
 from kafkalab.engine.raft.config import RaftConfig
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.raft.quorum_state_store import QuorumStateError
@@ -40,6 +43,7 @@ from kafkalab.engine.server.identity import identity_settings
 from kafkalab.engine.server.ledger_reporter import LedgerReporter
 from kafkalab.engine.server.listener import PortBusy
 from kafkalab.engine.server.machine import Machine, this_machine
+from kafkalab.engine.server.membership import QuorumMembership
 from kafkalab.engine.server.metadata_log import open_metadata_log
 from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_connections import NodeConnections
@@ -48,6 +52,9 @@ from kafkalab.engine.server.node_dirs import ForeignDirectory, NodeDirectories
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.telemetry.events import NodeStarted
 from kafkalab.engine.telemetry.hub import TelemetrySink
+
+if TYPE_CHECKING:
+    from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
 
 log = logging.getLogger(__name__)
 
@@ -82,7 +89,11 @@ class KafkaNode:
         self._connections = NodeConnections(self._context, lambda: (0, 0) if self._broker is None else self._broker.record_bytes())
         self._disk_worker = machine.disk_worker
         self._storage = machine.storage
-        self._directories = NodeDirectories(spec.data_dir, tuple(dict.fromkeys((spec.metadata_dir, *spec.directories))), machine.lock)
+        self._is_on_zookeeper = "broker" in spec.roles and spec.mode is not MetadataMode.KRAFT
+        paths = spec.directories if self._is_on_zookeeper else tuple(dict.fromkeys((spec.metadata_dir, *spec.directories)))
+        version = ZOOKEEPER_VERSION if self._is_on_zookeeper else KRAFT_VERSION
+        self._directories = NodeDirectories(spec.data_dir, paths, machine.lock, version=version)
+        self._zookeeper: ZooKeeperMembership | None = None
         self._directory_id = ZERO_UUID
         self._raft_log: Log | None = None
         self._metadata_log: SnapshottedLog | None = None
@@ -115,7 +126,9 @@ class KafkaNode:
 
     @property
     def controller(self) -> QuorumController | None:
-        """The controller, active or not; None on a broker."""
+        """The controller, active or not; None on a broker, unless that is on ZooKeeper."""
+        if self._zookeeper is not None:
+            return self._zookeeper.election.controller
         return None if self._controller is None else self._controller.controller
 
     @property
@@ -141,30 +154,81 @@ class KafkaNode:
     # --- start ---------------------------------------------------------------------------------
 
     async def start(self) -> None:
-        """Open the files, bind the ports, join the quorum.
+        """Open the files, bind the ports, join the quorum or connect to ZooKeeper.
 
         :raises NodeFailed: when that is not possible.
         """
-        spec, metadata_dir = self._spec, self._directories.metadata_dir
+        bootstrap = None
         try:
             await self._connections.secure()
+            if self._is_on_zookeeper and not self._spec.cluster_id:
+                await self._ask_cluster_id()
+            spec = self._spec
             self._directory_id = self._directories.open(self._storage, cluster_id=spec.cluster_id, node_id=spec.node_id, rng=self._rng)
-            self._open_raft_log()
-            bootstrap = read_bootstrap_file(self._storage, metadata_dir)
+            if not self._is_on_zookeeper:
+                self._open_raft_log()
+                bootstrap = read_bootstrap_file(self._storage, self._directories.metadata_dir)
             if "broker" in spec.roles:
                 self._open_logs()
         except DirLocked as e:
             raise NodeFailed(f"the folder {e.directory} is in use by process {e.pid}") from e
         except (StorageError, ForeignDirectory, OSError, ConfigError) as e:
             raise NodeFailed(str(e)) from e
+        loader = self._make_loader()
+        if self._is_on_zookeeper:
+            self._make_cores_on_zookeeper(loader)
+        else:
+            self._make_cores(loader, bootstrap)
+        try:
+            await self._connections.bind()
+        except PortBusy as e:
+            raise NodeFailed(str(e)) from e
+        try:
+            if self._raft is not None:
+                self._raft.start()
+        except (QuorumStateError, StorageError) as e:
+            raise NodeFailed(str(e)) from e
+        except ApiError as e:
+            raise NodeFailed(e.message or str(e)) from e
+        self._announce()
+        if self._broker is not None:
+            self._broker.start()
+
+    async def _ask_cluster_id(self) -> None:
+        # Imported here and below, so that a KRaft cluster loads nothing of ZooKeeper.
+        from kafkalab.engine.server.zookeeper.membership import ask_cluster_id
+
+        self._spec = replace(self._spec, cluster_id=await ask_cluster_id(self._context, self._connections))
+        self._context = replace(self._context, spec=self._spec)
+
+    def _make_loader(self) -> MetadataLoader:
         loader = MetadataLoader(self._image)
+        loader.add_publisher(FeatureGuard(self._fail_soon, is_controller="controller" in self._spec.roles))
+        loader.add_publisher(DynamicConfig(self._spec.node_id, self._config))
+        loader.add_publisher(self._connections.capture)
+        loader.add_publisher(self._connections.ledger)
+        if self._connections.security is not None:
+            loader.add_publisher(self._connections.security)
+        return loader
+
+    def _make_cores_on_zookeeper(self, loader: MetadataLoader) -> None:
+        from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
+
+        assert self._log_manager is not None, "only brokers run on ZooKeeper"
+        self._zookeeper = ZooKeeperMembership(self._context, self._connections, loader)
+        self._broker = BrokerCores(self._context, self._log_manager, self._zookeeper, self._connections, metadata_dir=None)
+        loader.add_publisher(self._broker)
+
+    def _make_cores(self, loader: MetadataLoader, bootstrap: Sequence[MetadataRecord] | None) -> None:
+        spec, metadata_dir = self._spec, self._directories.metadata_dir
         raft = self._raft = self._make_raft(loader)
         if "controller" in spec.roles:
             self._controller = ControllerCores(
                 self._context, loader, raft, self._connections, metadata_dir=metadata_dir, bootstrap=bootstrap
             )
         if self._log_manager is not None:
-            self._broker = BrokerCores(self._context, self._log_manager, raft, self._connections, metadata_dir=metadata_dir)
+            membership = QuorumMembership(self._context, self._connections, raft)
+            self._broker = BrokerCores(self._context, self._log_manager, membership, self._connections, metadata_dir=metadata_dir)
             loader.add_publisher(self._broker)
         # Last, because no other publisher depends on it.
         self._snapshots = SnapshotGenerator(
@@ -176,19 +240,6 @@ class KafkaNode:
             max_interval_ms=self._config.get_int("metadata.log.max.snapshot.interval.ms"),
         )
         loader.add_publisher(self._snapshots)
-        try:
-            await self._connections.bind()
-        except PortBusy as e:
-            raise NodeFailed(str(e)) from e
-        try:
-            raft.start()
-        except (QuorumStateError, StorageError) as e:
-            raise NodeFailed(str(e)) from e
-        except ApiError as e:
-            raise NodeFailed(e.message or str(e)) from e
-        self._announce()
-        if self._broker is not None:
-            self._broker.start()
 
     def _open_raft_log(self) -> None:
         metadata_dir = self._directories.metadata_dir
@@ -263,12 +314,6 @@ class KafkaNode:
         spec = self._spec
         controller = spec.controller_endpoint
         assert self._metadata_log is not None
-        loader.add_publisher(FeatureGuard(self._fail_soon, is_controller="controller" in spec.roles))
-        loader.add_publisher(DynamicConfig(spec.node_id, self._config))
-        loader.add_publisher(self._connections.capture)
-        loader.add_publisher(self._connections.ledger)
-        if self._connections.security is not None:
-            loader.add_publisher(self._connections.security)
         return RaftNode(
             node_id=spec.node_id,
             directory_id=self._directory_id,
@@ -335,7 +380,9 @@ class KafkaNode:
         self._connections.stop_accepting()
         if self._broker is not None:
             self._broker.shutdown()
-        if self._raft is None:
+        if self._zookeeper is not None:
+            self._zookeeper.leave(lambda: self._disconnect(on_stopped))
+        elif self._raft is None:
             self._disconnect(on_stopped)
         else:
             if not self._hands_over:
@@ -425,6 +472,8 @@ class KafkaNode:
             self._snapshots.abandon()
         if self._controller is not None:
             self._controller.close()
+        if self._zookeeper is not None:
+            self._zookeeper.close()
         self._connections.reset()
         if self._broker is not None:
             self._broker.replica_manager.abandon()

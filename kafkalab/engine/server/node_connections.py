@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Final
 
-from kafkalab.engine.broker.controller_channel import ControllerChannel
+from kafkalab.engine.broker.controller_channel import ControllerChannel, LeaderSource
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.rules.gate import RuleGate
-from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Endpoint
+from kafkalab.engine.common.endpoints import CONTROLLER_LISTENER, Address, Endpoint
+from kafkalab.engine.common.metadata_mode import MetadataMode
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.protocol.network import Network
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.security.protocols import SecurityProtocol, protocol_of
 from kafkalab.engine.server.bind_addresses import bind_addresses
@@ -21,12 +24,21 @@ from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_network import AddressOf, NodeNetwork
+from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.secured.node_security import NodeSecurity
+    from kafkalab.engine.server.zookeeper.client_link import ZooKeeperLink
+    from kafkalab.engine.zookeeper.client import ZooKeeperClient
 
 CONNECTION_IDS_OF_A_LISTENER: Final = 1_000_000_000
 """Each listener of a node numbers its connections in a range of its own."""
+
+
+def broker_address(spec: NodeSpec, image: MetadataImage, node_id: int) -> Address | None:
+    """Where the node of this spec reaches a broker of the image."""
+    broker = image.brokers.get(node_id)
+    return None if broker is None else spec.peers.get(node_id) or broker.listeners.get(spec.inter_broker_listener)
 
 
 class NodeConnections:
@@ -41,6 +53,7 @@ class NodeConnections:
         self._listeners: dict[Endpoint, Listener] = {}
         self._networks: list[NodeNetwork] = []
         self._channels: list[ControllerChannel] = []
+        self._zookeeper_links: list[ZooKeeperLink] = []
         self.security: NodeSecurity | None = None
         """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
@@ -57,7 +70,9 @@ class NodeConnections:
         """
         context, spec = self._context, self._context.spec
         own = {endpoint.name: endpoint for endpoint in spec.endpoints}
-        dialled = [CONTROLLER_LISTENER, spec.inter_broker_listener] if "broker" in spec.roles else [CONTROLLER_LISTENER]
+        dialled = [] if spec.mode is MetadataMode.ZOOKEEPER else [CONTROLLER_LISTENER]
+        if "broker" in spec.roles or spec.mode is MetadataMode.MIGRATING:
+            dialled.append(spec.inter_broker_listener)
         if names := [
             name for name in dict.fromkeys((*own, *dialled)) if protocol_of(context.config, name) is not SecurityProtocol.PLAINTEXT
         ]:
@@ -71,6 +86,8 @@ class NodeConnections:
     def _all(self) -> Iterable[Subject]:
         for network in self._networks:
             yield from network.connections
+        for link in self._zookeeper_links:
+            yield from link.connections
         yield from self._accepted()
 
     def _accepted(self) -> Iterable[ServerConnection]:
@@ -93,10 +110,27 @@ class NodeConnections:
 
     def controller_channel(self, purpose: str, raft: RaftNode) -> ControllerChannel:
         """A channel to the active controller. Each purpose has its own, so that a slow response delays nothing else."""
-        network = self.network(purpose, raft.address_of, to_controllers=True)
-        channel = ControllerChannel(clock=self._context.machine.clock, network=network, raft=raft)
+        return self.channel(self.network(purpose, raft.address_of, to_controllers=True), raft)
+
+    def channel(self, network: Network, controller: LeaderSource) -> ControllerChannel:
+        """A channel to a controller of any kind, which is closed with the node."""
+        channel = ControllerChannel(clock=self._context.machine.clock, network=network, raft=controller)
         self._channels.append(channel)
         return channel
+
+    def zookeeper_client(self) -> ZooKeeperClient:
+        """A client of the ensemble, not yet started. It is aborted with the node's connections.
+
+        :raises NodeFailed: when the spec's connect string is not valid.
+        """
+        from kafkalab.engine.server.zookeeper.client_link import ZooKeeperLink
+
+        try:
+            link = ZooKeeperLink(self._context, self.links, session_timeout_ms=self._context.config.get_int("zookeeper.session.timeout.ms"))
+        except ValueError as error:
+            raise NodeFailed(str(error)) from error
+        self._zookeeper_links.append(link)
+        return link.client
 
     def add_listener(self, endpoint: Endpoint, router: Router, number: int) -> None:
         """Make a listener, which is bound later. Its number determines the ids of its connections."""
@@ -169,3 +203,5 @@ class NodeConnections:
             channel.close()
         for network in self._networks:
             network.close()
+        for link in self._zookeeper_links:
+            link.client.abort()

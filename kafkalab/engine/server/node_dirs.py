@@ -1,6 +1,6 @@
 """A node's log directories: locks them, formats new ones, and checks that the others belong to this node.
 
-The first holds the metadata log, and the node cannot run without it. Any of the others may fail.
+The first holds the metadata log, and the node cannot run without it. Any of the others may fail, and any of a broker on ZooKeeper.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from random import Random
 from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.engine.log.disk.storage import Storage, StorageError
-from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
+from kafkalab.engine.log.files.meta_properties import KRAFT_VERSION, META_PROPERTIES_FILE, MetaProperties
 from kafkalab.engine.server.machine import Lock
 
 log = logging.getLogger(__name__)
@@ -27,7 +27,11 @@ class ForeignDirectory(Exception):
 class NodeDirectories:
     """The directories, beginning with that of the metadata log. Call :meth:`open` first and :meth:`release` last."""
 
-    def __init__(self, data_dir: Path, paths: tuple[Path, ...], lock: Callable[[Path], Lock] = DirLock) -> None:
+    def __init__(
+        self, data_dir: Path, paths: tuple[Path, ...], lock: Callable[[Path], Lock] = DirLock, *, version: int = KRAFT_VERSION
+    ) -> None:
+        """``version`` is that of ``meta.properties``, which depends on the mode."""
+        self._version = version
         self._data_dir = data_dir
         self._lock = lock
         self.paths = paths
@@ -59,7 +63,7 @@ class NodeDirectories:
                     self._locks.append(self._lock(path))
                 meta = self._read_or_format(path, storage, cluster_id, node_id, rng)
             except (StorageError, OSError) as error:
-                if path == self.metadata_dir:
+                if path == self.metadata_dir if self._version == KRAFT_VERSION else len(self.failures) + 1 == len(self.paths):
                     raise
                 why = str(error)
                 log.error("log directory %s cannot be used: %s", path, why)
@@ -69,7 +73,7 @@ class NodeDirectories:
             self.ids[path] = meta.directory_id
         if len(set(self.ids.values())) != len(self.ids):
             raise ForeignDirectory(f"two of {', '.join(map(str, self.ids))} have the same directory.id: one is a copy of another")
-        return self.ids[self.metadata_dir]
+        return next(iter(self.ids.values()))
 
     def _check_layout(self, storage: Storage) -> None:
         is_single = self._data_dir in self.paths
@@ -87,16 +91,20 @@ class NodeDirectories:
                 made.append(random_uuid(rng))
                 return made[0]
 
-            meta = MetaProperties.read(file, storage, make_id=make_id)
-            if made:
+            meta = MetaProperties.read(file, storage, make_id=make_id, any_version=True)
+            if made and meta.version == self._version:
                 meta.write(file, storage)
             return meta
-        meta = MetaProperties(cluster_id=cluster_id, node_id=node_id, directory_id=random_uuid(rng))
+        meta = MetaProperties(cluster_id=cluster_id, node_id=node_id, directory_id=random_uuid(rng), version=self._version)
         meta.write(file, storage)
         return meta
 
     def _check_owner(self, path: Path, meta: MetaProperties, cluster_id: str, node_id: int) -> None:
         file = path / META_PROPERTIES_FILE
+        if meta.version != self._version:
+            of_zookeeper = "a broker on ZooKeeper: start it in that mode, and migrate the cluster with migrate_to_kraft"
+            of_kraft = "a KRaft node, which cannot run on ZooKeeper"
+            raise ForeignDirectory(f"{file} has version={meta.version}. It belongs to {of_kraft if meta.version else of_zookeeper}")
         if meta.cluster_id != cluster_id:
             raise ForeignDirectory(f"{file} belongs to cluster {meta.cluster_id}, this one is {cluster_id}")
         if meta.node_id != node_id:

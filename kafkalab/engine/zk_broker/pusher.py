@@ -72,6 +72,7 @@ class MetadataPusher:
     :param network: reaches the brokers of that image at their listener ``listener_name``.
     :param is_recipient: selects among the unfenced brokers. All of them are named in UpdateMetadata.
     :param on_replicas: gets a broker's id and the replicas that its response to LeaderAndIsr reports as offline and as online.
+    :param on_taken_over: gets the number of brokers when those that can be reached have the first full state.
     :param unreadable_topics: returns topics that exist but are not in the image. Brokers leave their logs alone.
     """
 
@@ -86,6 +87,7 @@ class MetadataPusher:
         is_kraft_controller: bool = False,
         is_recipient: Callable[[BrokerRegistration], bool] = lambda _broker: True,
         on_replicas: OnReplicas = lambda _broker_id, _offline, _online: None,
+        on_taken_over: Callable[[int], None] = lambda _broker_count: None,
         unreadable_topics: Callable[[], Collection[str]] = tuple,
     ) -> None:
         self._sender = {"controller_id": controller_id, "is_kraft_controller": is_kraft_controller}
@@ -95,6 +97,7 @@ class MetadataPusher:
         self._listener_name = listener_name
         self._is_recipient = is_recipient
         self._on_replicas = on_replicas
+        self._on_taken_over = on_taken_over
         self._unreadable_topics = unreadable_topics
         self._epoch = -1
         self._revision = 0
@@ -107,6 +110,7 @@ class MetadataPusher:
         self._epoch = controller_epoch
         self._update_recipients()
         self._send_all()
+        self.when_pushed(lambda: self._on_taken_over(self.recipient_count))
 
     def resigned(self) -> None:
         """Send nothing more, and ignore responses."""

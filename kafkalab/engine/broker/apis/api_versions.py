@@ -17,7 +17,7 @@ from kafkalab.engine.broker.peers import release_for
 from kafkalab.engine.broker.services import ControllerServices, Services
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.features import KRAFT_VERSION_FEATURE, SUPPORTED_FEATURES
-from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served
+from kafkalab.engine.protocol.apis import ApiKey, ApiSpec, served, served_on_zookeeper
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ApiVersionsRequest, ApiVersionsResponse
@@ -32,6 +32,7 @@ def _api_keys(specs: Iterable[ApiSpec]) -> list[ApiVersionsResponse.ApiKey.Body]
 
 _ON_BROKER: Final = _api_keys(served(on_controller=False))
 _ON_CONTROLLER: Final = _api_keys(served(on_controller=True))
+_ON_ZOOKEEPER: Final = _api_keys(served_on_zookeeper())
 
 authorize = anyone
 
@@ -53,6 +54,9 @@ def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest)
         return error_response(request, Errors.INVALID_REQUEST, None, ctx.version)
     if _is_misrouted(services, request):
         return error_response(request, Errors.REBOOTSTRAP_REQUIRED, None, ctx.version)
+    if services.raft is None:
+        # A cluster on ZooKeeper has no features.
+        return {"api_keys": _ON_ZOOKEEPER if release is None else _api_keys(release.specs.values()), "finalized_features_epoch": 0}
     lowest = 0 if ctx.version >= 4 else 1
     features: list[ApiVersionsResponse.SupportedFeature.Body] = [
         {"name": name, "min_version": low, "max_version": high} for name, (low, high) in SUPPORTED_FEATURES.items() if low >= lowest

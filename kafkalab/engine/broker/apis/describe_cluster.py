@@ -45,6 +45,7 @@ def handle(services: Services, ctx: RequestContext, request: DescribeClusterRequ
             for node_id, controller in sorted(services.image.controllers.items())
             if listener in controller.listeners
         ]
+        assert isinstance(services, ControllerServices)
         controller_id = services.raft.leader_id
     else:
         nodes = [
@@ -60,7 +61,7 @@ def handle(services: Services, ctx: RequestContext, request: DescribeClusterRequ
         ]
         assert not isinstance(services, ControllerServices)
         alive = [broker.broker_id for broker in services.image.alive_brokers()]
-        controller_id = services.rng.choice(alive) if alive else -1
+        controller_id = services.controller_for_clients(alive)
     return {
         "endpoint_type": own,
         "cluster_id": services.cluster_id,

@@ -51,8 +51,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: MetadataReque
     return {
         "brokers": brokers,
         "cluster_id": services.cluster_id,
-        # Clients do not see controllers: every broker forwards requests to the active one (KIP-590).
-        "controller_id": services.rng.choice(alive) if alive else -1,
+        "controller_id": services.controller_for_clients(alive),
         "topics": topics if not request.include_topic_authorized_operations else [_with_operations(ctx, topic) for topic in topics],
         "cluster_authorized_operations": cluster_operations(ctx)
         if getattr(request, "include_cluster_authorized_operations", False)
@@ -126,7 +125,7 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataR
                 missing.append(name)
             topics.append(
                 {
-                    "error_code": Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                    "error_code": Errors.LEADER_NOT_AVAILABLE if may_create and services.zookeeper else Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     "name": name,
                     "is_internal": name in INTERNAL_TOPICS,
                     "partitions": [],

@@ -60,7 +60,7 @@ class InterceptedRequest:
         self.ctx = ctx
         self.services = services
         self.connection = cast(RuledConnection, ctx.channel)
-        self._on_broker = isinstance(services, BrokerServices)
+        self._on_broker = isinstance(services, BrokerServices) and ctx.api_key in BROKER_HANDLERS
         self._handle = handle
         self._decoded = codec.decode_request(ctx.api_key, ctx.version, ctx.frame, ctx.body_at)
         self.body = request_body(ctx.api_key, ctx.version, self._decoded)

@@ -10,9 +10,9 @@ import pytest
 
 from kafkalab.engine.broker import apis
 from kafkalab.engine.broker.handlers import BROKER_HANDLERS, CONTROLLER_HANDLERS
-from kafkalab.engine.protocol.apis import API_SPECS, ApiSpec
+from kafkalab.engine.protocol.apis import API_SPECS, ONLY_ON_ZOOKEEPER, ApiSpec
 
-SPECS = [spec for spec in API_SPECS.values() if spec.on_broker or spec.on_controller]
+SPECS = [spec for spec in API_SPECS.values() if spec.on_broker or spec.on_controller or spec.key in ONLY_ON_ZOOKEEPER]
 
 
 def module_name(spec: ApiSpec) -> str:
@@ -34,7 +34,7 @@ def test_every_module_belongs_to_a_served_api() -> None:
 
 @pytest.mark.parametrize("spec", SPECS, ids=lambda spec: spec.name)
 def test_an_api_is_handled_only_in_its_own_module(spec: ApiSpec) -> None:
-    served_by = [(BROKER_HANDLERS, spec.on_broker), (CONTROLLER_HANDLERS, spec.on_controller)]
+    served_by = [(BROKER_HANDLERS, spec.on_broker or spec.key in ONLY_ON_ZOOKEEPER), (CONTROLLER_HANDLERS, spec.on_controller)]
     for handlers, is_served in served_by:
         assert (spec.key in handlers) == is_served
         if is_served:

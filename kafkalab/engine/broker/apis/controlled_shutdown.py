@@ -1,0 +1,30 @@
+"""ControlledShutdown, version 3: a broker that is about to stop asks the controller to move its leaderships away.
+
+Only on ZooKeeper. The rules are in :mod:`~kafkalab.engine.zk_broker.election`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation
+from kafkalab.engine.common.errors import Errors
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ControlledShutdownRequest, ControlledShutdownResponse
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
+
+
+def handle(services: BrokerServices, ctx: RequestContext[ControlledShutdownResponse.Body], request: ControlledShutdownRequest) -> None:
+    """The response is sent when the other brokers have been told of the new leaders."""
+    assert services.zookeeper is not None, "only a broker on ZooKeeper serves it"
+    services.zookeeper.controlled_shutdown(ctx, request)
+
+
+def error_response(request: ControlledShutdownRequest, error: Errors, message: str | None, version: int) -> ControlledShutdownResponse.Body:
+    """The response with an error."""
+    return {"error_code": error}

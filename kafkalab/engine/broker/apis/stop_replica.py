@@ -1,0 +1,30 @@
+"""StopReplica, version 4: the controller tells a broker to stop replicas, or to delete them.
+
+Only on ZooKeeper. The rules are in :mod:`~kafkalab.engine.zk_broker.receiver`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation
+from kafkalab.engine.common.errors import Errors
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import StopReplicaRequest, StopReplicaResponse
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
+
+
+def handle(services: BrokerServices, ctx: RequestContext[StopReplicaResponse.Body], request: StopReplicaRequest) -> None:
+    """A request of a former controller, or for another registration of this broker, is refused."""
+    assert services.zookeeper is not None, "only a broker on ZooKeeper serves it"
+    services.zookeeper.receiver.stop_replica(ctx, request)
+
+
+def error_response(request: StopReplicaRequest, error: Errors, message: str | None, version: int) -> StopReplicaResponse.Body:
+    """The response with an error."""
+    return {"error_code": error}

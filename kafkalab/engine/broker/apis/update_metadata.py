@@ -1,0 +1,30 @@
+"""UpdateMetadata, version 8: the controller tells a broker the live brokers and the partitions of all topics.
+
+Only on ZooKeeper. The rules are in :mod:`~kafkalab.engine.zk_broker.receiver`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.acls import AclOperation
+from kafkalab.engine.common.errors import Errors
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import UpdateMetadataRequest, UpdateMetadataResponse
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)
+
+
+def handle(services: BrokerServices, ctx: RequestContext[UpdateMetadataResponse.Body], request: UpdateMetadataRequest) -> None:
+    """A request of a former controller, or for another registration of this broker, is refused."""
+    assert services.zookeeper is not None, "only a broker on ZooKeeper serves it"
+    services.zookeeper.receiver.update_metadata(ctx, request)
+
+
+def error_response(request: UpdateMetadataRequest, error: Errors, message: str | None, version: int) -> UpdateMetadataResponse.Body:
+    """The response with an error."""
+    return {"error_code": error}

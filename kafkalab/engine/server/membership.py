@@ -1,0 +1,136 @@
+"""How a broker belongs to its cluster: through the KRaft quorum here, or through ZooKeeper in ``zookeeper/membership.py``."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Protocol
+
+from kafkalab.engine.broker.controller_channel import ControllerChannel
+from kafkalab.engine.broker.error_numbers import explain
+from kafkalab.engine.broker.handlers import handlers_of
+from kafkalab.engine.broker.lifecycle import BrokerLifecycle
+from kafkalab.engine.broker.router import Forward, Router
+from kafkalab.engine.broker.services import BrokerServices
+from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.log.manager.manager import LogManager
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
+from kafkalab.engine.protocol.apis import served
+from kafkalab.engine.protocol.releases import release_named
+from kafkalab.engine.raft.node import RaftNode
+from kafkalab.engine.replica.assignments import DirectoryReports
+from kafkalab.engine.replica.manager import ReplicaManager
+from kafkalab.engine.server.node_connections import NodeConnections
+from kafkalab.engine.server.node_context import NodeContext
+
+
+class Lifecycle(Protocol):
+    """A broker's registration, from its start to its end."""
+
+    @property
+    def broker_epoch(self) -> int:
+        """-1 until the broker is registered."""
+
+    def start(self) -> None:
+        """Begin to register."""
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        """All cores have this metadata."""
+
+    def became_ready(self) -> None:
+        """The broker has opened all of its replicas."""
+
+    def directories_changed(self) -> None:
+        """A log directory has failed, or the cordoned ones have changed."""
+
+    def begin_controlled_shutdown(self, on_stopped: Callable[[], None]) -> None:
+        """Ask the controller to move leaderships away."""
+
+    def close(self) -> None:
+        """The broker stops."""
+
+
+class BrokerMembership(Protocol):
+    """What the cores of a broker need from either mode."""
+
+    @property
+    def directory_reports(self) -> DirectoryReports | None:
+        """Takes the reports of replicas' directories in the place of the controller."""
+
+    def controller_channel(self, purpose: str) -> ControllerChannel:
+        """A new channel to the controller."""
+
+    def join(self, logs: LogManager, replicas: ReplicaManager) -> Lifecycle:
+        """Make the broker's lifecycle."""
+
+    def router(self, services: BrokerServices, forward: Forward) -> Router:
+        """Add what the mode has to the services, and make the router of the broker's listeners."""
+
+    def is_caught_up(self, image: MetadataImage) -> bool:
+        """Whether the image is recent enough to open and delete logs by it."""
+
+    def has_acls(self) -> bool:
+        """Whether the image has all ACLs from before the broker's start."""
+
+
+class QuorumMembership:
+    """A broker that registers with the active controller and reads the metadata log."""
+
+    directory_reports = None
+
+    def __init__(self, context: NodeContext, connections: NodeConnections, raft: RaftNode) -> None:
+        self._context = context
+        self._connections = connections
+        self._raft = raft
+
+    def controller_channel(self, purpose: str) -> ControllerChannel:
+        return self._connections.controller_channel(purpose, self._raft)
+
+    def join(self, logs: LogManager, replicas: ReplicaManager) -> Lifecycle:
+        context, spec = self._context, self._context.spec
+        self._lifecycle = BrokerLifecycle(
+            node_id=spec.node_id,
+            cluster_id=spec.cluster_id,
+            incarnation_id=own_incarnation_id(context.machine.rng),
+            directories=logs.directories,
+            previous_broker_epoch=logs.clean_shutdown_epoch,
+            listeners={endpoint.name: endpoint.advertised for endpoint in spec.broker_endpoints if endpoint.advertised is not None},
+            config=context.config,
+            clock=context.machine.clock,
+            channel=self.controller_channel(f"broker-{spec.node_id}-heartbeat"),
+            image=context.image,
+            on_running=self._connections.serve_clients,
+            on_failed=self._registration_failed,
+            is_ready=lambda: not replicas.is_opening,
+        )
+        return self._lifecycle
+
+    def router(self, services: BrokerServices, forward: Forward) -> Router:
+        kafka_version = self._context.spec.kafka_version
+        services.raft, services.release = self._raft, None if kafka_version is None else release_named(kafka_version)
+        return Router(
+            services,
+            handlers_of(services),
+            served(on_controller=False),
+            node_id=services.node_id,
+            clock=services.clock,
+            sink=services.sink,
+            forward=forward,
+            explain=partial(explain, services),
+            release=services.release,
+        )
+
+    def is_caught_up(self, image: MetadataImage) -> bool:
+        """Whether the image contains this broker's current registration. Earlier metadata is outdated."""
+        broker = image.brokers.get(self._context.spec.node_id)
+        return broker is not None and self._lifecycle.broker_epoch == broker.broker_epoch
+
+    def has_acls(self) -> bool:
+        return self.is_caught_up(self._context.image)
+
+    def _registration_failed(self, why: str) -> None:
+        if self._raft.is_cluster_id_rejected:
+            text = translatable("the quorum that was asked is not that of cluster {cluster_id} (INCONSISTENT_CLUSTER_ID). {reason}")
+            why = text.format(cluster_id=self._context.spec.cluster_id, reason=why)
+        self._context.fail(why)

@@ -1,0 +1,93 @@
+"""Routes the requests of a broker on ZooKeeper, whose listeners also serve its controller."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, Final
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.error_numbers import explain
+from kafkalab.engine.broker.handlers import handlers_of
+from kafkalab.engine.broker.peers import note_peer
+from kafkalab.engine.broker.router import Forward, Handler, Router
+from kafkalab.engine.broker.services import BrokerServices, ControllerServices
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, TO_ELECTED_BROKER, ApiKey, served_on_zookeeper
+
+_OF_BROKERS: Final = frozenset(TO_ELECTED_BROKER) - {ApiKey.CONTROLLED_SHUTDOWN}
+_OF_CLIENTS: Final = frozenset(
+    {
+        ApiKey.CREATE_TOPICS,
+        ApiKey.DELETE_TOPICS,
+        ApiKey.CREATE_PARTITIONS,
+        ApiKey.ELECT_LEADERS,
+        ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+        ApiKey.LIST_PARTITION_REASSIGNMENTS,
+    }
+)
+"""Clients send these to the controller, and other brokers answer NOT_CONTROLLER. All other changes are forwarded in an envelope."""
+_BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ELECTED_BROKER})
+_NEVER_HELD: Final = _BETWEEN_NODES | {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE}
+
+
+class ElectedBrokerRouter(Router):
+    """Holds the requests of clients until :meth:`open`: the listener must accept the controller before the broker knows any topic.
+
+    :param forwards_all: returns whether a KRaft controller has taken over, which clients cannot reach.
+    """
+
+    def __init__(
+        self, services: BrokerServices, controller: ControllerServices, forward: Forward, forwards_all: Callable[[], bool]
+    ) -> None:
+        specs = served_on_zookeeper()
+        own: dict[str, Any] = {"node_id": services.node_id, "clock": services.clock, "sink": services.sink}
+        for_brokers = [spec for spec in specs if spec.key not in _OF_BROKERS]
+        super().__init__(
+            services,
+            handlers_of(services),
+            for_brokers,
+            forward=forward,
+            explain=partial(explain, services),
+            release=services.release,
+            **own,
+        )
+        self._specs.update({int(spec.key): spec for spec in specs})
+        handlers = handlers_of(controller)
+        for_controller = [spec for spec in specs if spec.on_controller and (spec.forwarded or spec.key in _OF_BROKERS)]
+        guarded = {spec.key: (partial(_if_elected, handlers[spec.key][0]), handlers[spec.key][1]) for spec in for_controller}
+        self._controller = controller.router = Router(controller, guarded, for_controller, **own)
+        self._forwards_all = forwards_all
+        self._held: list[RequestContext] | None = []
+
+    def open(self) -> None:
+        """Serve clients, beginning with those that have waited."""
+        held, self._held = self._held, None
+        for ctx in held or ():
+            super().run(ctx)
+
+    def run(self, ctx: RequestContext) -> None:
+        """Handle the request now, or when the broker is ready."""
+        if self._held is None or ctx.api_key in _NEVER_HELD:
+            super().run(ctx)
+        else:
+            self._held.append(ctx)
+
+    def _handle(self, ctx: RequestContext) -> None:
+        key = ctx.api_key
+        if key in _BETWEEN_NODES or key is ApiKey.CREATE_TOPICS:
+            note_peer(ctx)
+        if key in _OF_BROKERS or (key in _OF_CLIENTS and not self._forwards_all()):
+            self._controller.run(ctx)
+        else:
+            super()._handle(ctx)
+
+
+def _if_elected(handle: Handler, services: ControllerServices, ctx: RequestContext, request: Any) -> Any:
+    """Comes before the check of permissions, because the ACLs of a controller that is not elected are outdated."""
+    if not services.controller.is_active:
+        raise ApiError(Errors.NOT_CONTROLLER)
+    if ctx.api_key is ApiKey.ENVELOPE and ctx.connection.listener_name != services.config.get_string("inter.broker.listener.name"):
+        # An envelope names any principal that its sender likes.
+        raise ApiError(Errors.CLUSTER_AUTHORIZATION_FAILED)
+    return handle(services, ctx, request)

@@ -1,0 +1,79 @@
+"""Keeps the settings, quotas, credentials, ACLs and tokens in a broker's image equal to their znodes. The controller has no part in it."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Collection, Iterable
+
+from kafkalab.engine.common.time import Clock
+from kafkalab.engine.metadata.image import MetadataDelta
+from kafkalab.engine.metadata.loader import MetadataLoader
+from kafkalab.engine.znodes import paths
+from kafkalab.engine.znodes.changes import ChangeFeed
+from kafkalab.engine.znodes.settings import acls_by_path, differences, entity_path, resource_path, token_path
+from kafkalab.engine.znodes.tree import CopiedTree, TreeReading, read_tree
+from kafkalab.engine.zookeeper.client import ZooKeeperClient
+from kafkalab.engine.zookeeper.wire import ZkCode
+
+log = logging.getLogger(__name__)
+
+
+class SettingsWatcher:
+    """Reads all of these znodes at the start of each session, and then those that change nodes name."""
+
+    def __init__(self, client: ZooKeeperClient, clock: Clock, loader: MetadataLoader) -> None:
+        self._client = client
+        self._loader = loader
+        self._feed = ChangeFeed(client, clock, self._changed, purges=True)
+        self._deferred: list[str] | None = []
+        """Changed znodes, while everything is being read: that reading could overwrite their new values with older ones."""
+        self.is_loaded = False
+        """Whether everything has been read once."""
+
+    def load(self, done: Callable[[], None]) -> None:
+        """Begin in a new session. ``done`` is not called if that expires first."""
+
+        def loaded(tree: CopiedTree) -> None:
+            image = self._loader.image
+            known = [*map(resource_path, image.configs), *map(entity_path, image.client_quotas), *map(token_path, image.delegation_tokens)]
+            known += [*acls_by_path(image), *(entity_path((("user", name),)) for _, name in image.scram_credentials)]
+            self.is_loaded = True
+            self._apply(tree, [*tree.znodes, *known])
+            deferred, self._deferred = self._deferred, None
+            self._changed(deferred or [])
+            done()
+
+        self._deferred = []
+        self._feed.start()
+        read_tree(self._client, paths.SETTINGS_ROOTS, loaded)
+
+    def read_topics(self, names: Collection[str], done: Callable[[bool], None]) -> None:
+        """Read the settings of new topics, for which no change node is written. ``done`` gets whether that was possible."""
+        if self._deferred is not None:
+            done(False)
+            return
+        # The controller's server may be ahead of this broker's.
+        self._client.sync(paths.CONFIG)
+        self._changed([paths.topic_config(name) for name in names])
+        self._client.exists(paths.CONFIG, lambda reply: done(reply.error != ZkCode.SESSION_EXPIRED))
+
+    def _changed(self, changed: list[str]) -> None:
+        if self._deferred is not None:
+            self._deferred += changed
+            return
+        tree = CopiedTree()
+        reading = TreeReading(self._client, tree, lambda: self._apply(tree, changed))
+        for path in changed:
+            reading.znode(path)
+
+    def _apply(self, tree: CopiedTree, read: Iterable[str]) -> None:
+        image, delta = self._loader.image, MetadataDelta()
+        acls = acls_by_path(image)
+        for path in dict.fromkeys(read):
+            records = differences(image, path, tree.data(path), acls)
+            if records is None:
+                log.warning("The value of the znode %s cannot be read, and is ignored", path)
+            for record in records or ():
+                image.replay(record, delta)
+        if not delta.is_empty:
+            self._loader.publish(delta)
