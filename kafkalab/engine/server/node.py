@@ -54,6 +54,7 @@ from kafkalab.engine.telemetry.events import NodeStarted
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
+    from kafkalab.engine.migration.driver import MigrationDriver
     from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
 
 log = logging.getLogger(__name__)
@@ -92,7 +93,8 @@ class KafkaNode:
         self._is_on_zookeeper = "broker" in spec.roles and spec.mode is not MetadataMode.KRAFT
         paths = spec.directories if self._is_on_zookeeper else tuple(dict.fromkeys((spec.metadata_dir, *spec.directories)))
         version = ZOOKEEPER_VERSION if self._is_on_zookeeper else KRAFT_VERSION
-        self._directories = NodeDirectories(spec.data_dir, paths, machine.lock, version=version)
+        is_in_migration = "broker" in spec.roles and spec.mode is not MetadataMode.ZOOKEEPER and bool(spec.zookeeper_connect)
+        self._directories = NodeDirectories(spec.data_dir, paths, machine.lock, version=version, converts=is_in_migration)
         self._zookeeper: ZooKeeperMembership | None = None
         self._directory_id = ZERO_UUID
         self._raft_log: Log | None = None
@@ -130,6 +132,11 @@ class KafkaNode:
         if self._zookeeper is not None:
             return self._zookeeper.election.controller
         return None if self._controller is None else self._controller.controller
+
+    @property
+    def migration_driver(self) -> MigrationDriver | None:
+        """None except on a controller during a migration from ZooKeeper."""
+        return None if self._controller is None else self._controller.driver
 
     @property
     def replica_manager(self) -> ReplicaManager | None:
@@ -213,9 +220,11 @@ class KafkaNode:
 
     def _make_cores_on_zookeeper(self, loader: MetadataLoader) -> None:
         from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
+        from kafkalab.engine.server.zookeeper.migration import MigratingMembership
 
         assert self._log_manager is not None, "only brokers run on ZooKeeper"
-        self._zookeeper = ZooKeeperMembership(self._context, self._connections, loader)
+        kind = MigratingMembership if self._spec.mode is MetadataMode.MIGRATING else ZooKeeperMembership
+        self._zookeeper = kind(self._context, self._connections, loader)
         self._broker = BrokerCores(self._context, self._log_manager, self._zookeeper, self._connections, metadata_dir=None)
         loader.add_publisher(self._broker)
 

@@ -8,10 +8,11 @@ from __future__ import annotations
 import logging
 import uuid
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 
-from kafkalab.engine.common.ids import random_uuid
+from kafkalab.engine.common.ids import METADATA_PARTITION, random_uuid
 from kafkalab.engine.log.disk.dir_lock import DirLock
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.log.files.meta_properties import KRAFT_VERSION, META_PROPERTIES_FILE, MetaProperties
@@ -28,9 +29,16 @@ class NodeDirectories:
     """The directories, beginning with that of the metadata log. Call :meth:`open` first and :meth:`release` last."""
 
     def __init__(
-        self, data_dir: Path, paths: tuple[Path, ...], lock: Callable[[Path], Lock] = DirLock, *, version: int = KRAFT_VERSION
+        self,
+        data_dir: Path,
+        paths: tuple[Path, ...],
+        lock: Callable[[Path], Lock] = DirLock,
+        *,
+        version: int = KRAFT_VERSION,
+        converts: bool = False,
     ) -> None:
-        """``version`` is that of ``meta.properties``, which depends on the mode."""
+        """``version`` is that of ``meta.properties``, which depends on the mode. A broker in a migration ``converts`` the other one."""
+        self._converts = converts
         self._version = version
         self._data_dir = data_dir
         self._lock = lock
@@ -92,7 +100,14 @@ class NodeDirectories:
                 return made[0]
 
             meta = MetaProperties.read(file, storage, make_id=make_id, any_version=True)
-            if made and meta.version == self._version:
+            if self._converts and meta.version != self._version and (meta.cluster_id, meta.node_id) == (cluster_id, node_id):
+                # A rollback deletes the quorum. Its log must go too, or the next migration's quorum would seem to continue it.
+                if storage.exists(metadata_log := path / str(METADATA_PARTITION)):
+                    storage.remove_tree(metadata_log)
+                    storage.sync_dir(path)
+                meta = replace(meta, version=self._version)
+                meta.write(file, storage)
+            elif made and meta.version == self._version:
                 meta.write(file, storage)
             return meta
         meta = MetaProperties(cluster_id=cluster_id, node_id=node_id, directory_id=random_uuid(rng), version=self._version)

@@ -12,7 +12,7 @@ from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.log.manager.manager import LogManager
-from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 from kafkalab.engine.migration.controller_finder import ControllerFinder
 from kafkalab.engine.migration.driver import MigrationDriver
 from kafkalab.engine.replica.manager import ReplicaManager
@@ -49,6 +49,9 @@ def start_driver(context: NodeContext, connections: NodeConnections, controller:
 
 class MigratingMembership(ZooKeeperMembership):
     """A broker on ZooKeeper that also registers with the quorum, and obeys whichever controller has the higher epoch."""
+
+    _leaving: tuple[bool, Callable[[], None]] | None = None
+    """During a controlled shutdown: whether the quorum was asked, and the callback."""
 
     def join(self, logs: LogManager, replicas: ReplicaManager) -> Lifecycle:
         context, spec = self._context, self._context.spec
@@ -110,11 +113,19 @@ class MigratingMembership(ZooKeeperMembership):
             self._context.fail(translatable("a log directory has failed, which a broker in migration cannot report to the controllers"))
 
     def begin_controlled_shutdown(self, on_stopped: Callable[[], None]) -> None:
+        self._leaving = (self.receiver.is_kraft_controller, on_stopped)
         if self.receiver.is_kraft_controller:
             self._in_quorum.begin_controlled_shutdown(on_stopped)
         else:
             super().begin_controlled_shutdown(on_stopped)
 
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        super().publish(delta, image)
+        if self._leaving is not None and self._leaving[0] != self.receiver.is_kraft_controller:
+            # The controller that was asked has handed over meanwhile.
+            self.begin_controlled_shutdown(self._leaving[1])
+
     def close(self) -> None:
+        self._leaving = None
         super().close()
         self._in_quorum.close()
