@@ -61,12 +61,12 @@ class NodeDirectories:
         :raises StorageError: when the first cannot be used.
         :raises OSError: when the first cannot be used.
         """
-        _make_durable(storage, self._data_dir)
+        make_durable(storage, self._data_dir)
         self._locks.append(self._lock(self._data_dir))
         self._check_layout(storage)
         for path in self.paths:
             try:
-                _make_durable(storage, path)
+                make_durable(storage, path)
                 if path != self._data_dir:
                     self._locks.append(self._lock(path))
                 meta = self._read_or_format(path, storage, cluster_id, node_id, rng)
@@ -131,7 +131,7 @@ class NodeDirectories:
             self._locks.pop().release()
 
 
-def _make_durable(storage: Storage, path: Path) -> None:
+def make_durable(storage: Storage, path: Path) -> None:
     """Make a directory and sync its parents: after a power cut, files in a directory without a name would be lost."""
     made = [one for one in (path, *path.parents) if not storage.is_dir(one)]
     storage.make_dirs(path)

@@ -19,6 +19,7 @@ from kafkalab.engine.server.faulty_links import NodeLinks, Subject
 from kafkalab.engine.server.listener import PortBusy
 from kafkalab.engine.server.machine import Lock, Machine, this_machine
 from kafkalab.engine.server.node_capture import NodeCapture
+from kafkalab.engine.server.node_dirs import make_durable
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.server.zookeeper.client_port import ZkClientPort
 from kafkalab.engine.server.zookeeper.peers import EnsemblePeers
@@ -88,8 +89,7 @@ class ZooKeeperNode:
         assert endpoint is not None, "a server has a client port"
         try:
             check_data_dir(machine.storage, spec.data_dir)
-            machine.storage.make_dirs(spec.data_dir)
-            machine.storage.sync_dir(spec.data_dir.parent)
+            make_durable(machine.storage, spec.data_dir)
             self._lock = machine.lock(spec.data_dir)
             self.zab.start(self.server)
             await self._port.bind(endpoint)
