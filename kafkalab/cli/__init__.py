@@ -219,6 +219,11 @@ def simulate(
     faults: Annotated[str | None, typer.Option(metavar="KIND,…", help="What goes wrong; without, each seed has its own choice.")] = None,
     brokers: Annotated[int, typer.Option(help="How many brokers.")] = 3,
     controllers: Annotated[int, typer.Option(help="How many KRaft controllers.")] = 3,
+    zookeeper: Annotated[int, typer.Option(metavar="N", help="A ZooKeeper ensemble of 1, 3 or 5 nodes instead of the controllers.")] = 0,
+    migration: Annotated[
+        str | None,
+        typer.Option(metavar="forwards|back", help="With --zookeeper: migrate to KRaft under the faults, or roll back half-way."),
+    ] = None,
     partitions: Annotated[int, typer.Option(help="How many partitions are written to.")] = 20,
     config: Config = None,
     wide: Annotated[
@@ -256,6 +261,8 @@ def simulate(
             is_wide=wide,
             group_protocol=group_protocol,
             transactors=transactors,
+            zookeeper=zookeeper,
+            migration=migration,
             jobs=jobs,
             seconds=seconds,
             shrinks=shrink,

@@ -18,8 +18,9 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.plan.ensemble import EnsembleOptions
 from kafkalab.engine.cluster.plan.layout import roles_of_nodes
-from kafkalab.engine.cluster.plan.settings import node_settings
+from kafkalab.engine.cluster.plan.settings import ensemble_settings, node_settings
 from kafkalab.engine.cluster.processes.collector import collect_rarely
 from kafkalab.engine.common.config import ConfigError, parse_key_value
 from kafkalab.engine.common.config.providers import is_provider_setting
@@ -30,11 +31,15 @@ from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
 from kafkalab.engine.simulation.timeline import TimelineError, lines, read_timeline, write_timeline
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
+from kafkalab.engine.simulation.zookeeper.faults import ZOOKEEPER_KINDS
+from kafkalab.engine.simulation.zookeeper.load import MIGRATIONS
+from kafkalab.engine.zookeeper.server.settings import ZooKeeperSettings
 
 EXIT_OK: Final = 0
 EXIT_WRONG: Final = 1
 EXIT_USAGE: Final = 2
 GROUP_PROTOCOLS: Final = ("classic", "consumer")
+ALL_KINDS: Final = (*KINDS, *WIDE_KINDS, *ZOOKEEPER_KINDS)
 PROGRESS_S: Final = 10.0
 DETAIL_LENGTH_MAX: Final = 1_000
 
@@ -66,6 +71,7 @@ class _Totals:
     kills: int = 0
     acknowledged: int = 0
     lost_lawfully: int = 0
+    zookeeper_writes: int = 0
     wrong: int = 0
 
     def add(self, outcomes: RunOutcomes) -> None:
@@ -76,14 +82,16 @@ class _Totals:
         self.kills += outcomes.kills
         self.acknowledged += outcomes.acknowledged
         self.lost_lawfully += outcomes.lost_lawfully
+        self.zookeeper_writes += outcomes.zookeeper_writes
         self.wrong += not outcomes.is_right
 
     def line(self, wall_s: float) -> str:
+        writes = f"{counted(self.zookeeper_writes, 'write')} acknowledged by ZooKeeper, " if self.zookeeper_writes else ""
         return (
             f"{counted(self.seeds, 'seed')}, {self.wrong} wrong; {self.virtual_ms / 60_000:.1f} minutes in {wall_s:.1f} s "
             f"({self.virtual_ms / 1000 / max(wall_s, 1e-9):.0f} times as fast); {counted(self.kills, 'node')} killed, "
             f"{counted(self.failovers, 'partition')} led by another broker, {counted(self.acknowledged, 'record')} acknowledged, "
-            f"{self.lost_lawfully} of them lost where that is lawful, {self.steps} steps"
+            f"{self.lost_lawfully} of them lost where that is lawful, {writes}{self.steps} steps"
         )
 
 
@@ -103,6 +111,8 @@ def run(
     is_wide: bool = True,
     group_protocol: str = "classic",
     transactors: int | None = None,
+    zookeeper: int = 0,
+    migration: str | None = None,
     jobs: int,
     seconds: float,
     shrinks: bool,
@@ -118,9 +128,10 @@ def run(
         if trace is not None:
             _check_writable(trace)
         kinds = tuple(kind for kind in (faults or "").split(",") if kind)
-        unknown = [kind for kind in kinds if kind not in KINDS and kind not in WIDE_KINDS]
+        _check_zookeeper(zookeeper, migration, kinds, group_protocol)
+        unknown = [kind for kind in kinds if kind not in ALL_KINDS]
         if unknown:
-            say(f"There is no fault {unknown[0]!r}; there are {', '.join((*KINDS, *WIDE_KINDS))}.")
+            say(f"There is no fault {unknown[0]!r}; there are {', '.join(ALL_KINDS)}.")
             return EXIT_USAGE
         if group_protocol not in GROUP_PROTOCOLS:
             say(f"There is no group protocol {group_protocol!r}; there are {', '.join(GROUP_PROTOCOLS)}.")
@@ -134,7 +145,9 @@ def run(
             is_wide=is_wide,
             group_protocol=group_protocol,
             transactors=transactors,
-            config=_checked(dict(map(parse_key_value, config)), brokers),
+            config=_checked(dict(map(parse_key_value, config)), brokers, on_zookeeper=bool(zookeeper)),
+            zookeeper=zookeeper,
+            migration=migration or "",
         )
     except OSError as e:
         say(f"{e.filename}: {e.strerror or e}")
@@ -214,6 +227,21 @@ def _check_numbers(*, seeds: int, minutes: float, partitions: int, jobs: int, se
         raise ValueError(f"--minutes was {minutes:g}; it must be more than 0.")
 
 
+def _check_zookeeper(servers: int, migration: str | None, kinds: tuple[str, ...], group_protocol: str) -> None:
+    """
+    :raises HostError: when an ensemble cannot have this size.
+    :raises ValueError: when an option does not fit the mode.
+    """
+    EnsembleOptions(servers).check(combined=False)
+    if migration is not None and migration not in MIGRATIONS:
+        raise ValueError(f"There is no migration {migration!r}; there are {', '.join(MIGRATIONS)}.")
+    needing = ["--migration"] if migration else [f"The fault {kind}" for kind in kinds if kind in ZOOKEEPER_KINDS]
+    if needing and not servers:
+        raise ValueError(f"{needing[0]} needs an ensemble: add --zookeeper 1, 3 or 5.")
+    if servers and group_protocol == "consumer":
+        raise ValueError("Brokers on ZooKeeper have only the classic group protocol.")
+
+
 def _check_writable(path: Path) -> None:
     """Check before the runs, which take a while, whether the timeline can be written.
 
@@ -226,14 +254,15 @@ def _check_writable(path: Path) -> None:
         path.unlink()
 
 
-def _checked(config: dict[str, str], brokers: int) -> dict[str, str]:
-    """Check the broker settings and return them.
+def _checked(config: dict[str, str], brokers: int, *, on_zookeeper: bool) -> dict[str, str]:
+    """Check the settings of the nodes and return them.
 
     :raises ConfigError: when one is unknown or invalid.
     """
     for key in filter(is_provider_setting, config):
         raise ConfigError(key, None, f"{key} cannot be set: a simulation depends on its seed and its options alone. Give the values.")
-    node_settings(config, brokers)
+    node_settings(config, brokers, on_zookeeper=on_zookeeper)
+    ZooKeeperSettings.parse(ensemble_settings(config))
     return config
 
 
@@ -320,7 +349,7 @@ def _story(outcomes: RunOutcomes) -> str:
 def _options(settings: RunSettings) -> str:
     standard = RunSettings()
     said = [f"--minutes {settings.minutes:g}"]
-    for name in ("brokers", "controllers", "partitions"):
+    for name in ("brokers", "controllers", "partitions", "zookeeper", "migration"):
         if getattr(settings, name) != getattr(standard, name):
             said.append(f"--{name} {getattr(settings, name)}")
     if not settings.is_wide:

@@ -5,14 +5,16 @@ from __future__ import annotations
 import uuid
 from collections.abc import Callable, Mapping
 from random import Random
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.messages import BodyT, DecodedT
-from kafkalab.engine.server.node_network import NodeNetwork
+from kafkalab.engine.protocol.releases import KafkaRelease
+from kafkalab.engine.server.node_network import AddressOf, NodeNetwork, OnResponse
 from kafkalab.engine.simulation.environment import SimEnvironment
+from kafkalab.engine.simulation.loop import SimLoop
 from kafkalab.engine.simulation.machine import SimClock
 from kafkalab.engine.simulation.scheduler import Handle
 
@@ -49,6 +51,29 @@ RETRIABLE: Final = frozenset(
 )
 
 
+class _ClientNetwork(NodeNetwork):
+    """Sends no version that the cluster's release lacks, like a client that has asked with ApiVersions."""
+
+    def __init__(self, loop: SimLoop, name: str, address_of: AddressOf, release: KafkaRelease | None) -> None:
+        super().__init__(loop.as_asyncio, name, address_of)
+        self._release = release
+
+    def send(
+        self,
+        node_id: int,
+        api_key: ApiKey,
+        body: Mapping[str, Any],
+        on_response: OnResponse,
+        *,
+        timeout_ms: float,
+        version: int | None = None,
+    ) -> None:
+        if self._release is not None:
+            highest = self._release.specs[api_key].max_version
+            version = highest if version is None else min(version, highest)
+        super().send(node_id, api_key, body, on_response, timeout_ms=timeout_ms, version=version)
+
+
 class SimClient:
     """A client's connections, and its metadata of the cluster."""
 
@@ -58,7 +83,7 @@ class SimClient:
         self.loop = world.client_loop()
         self.clock = SimClock(self.loop, 0)
         self.rng: Random = world.rng(f"client {name}")
-        self.network = NodeNetwork(self.loop.as_asyncio, name, self._address_of)
+        self.network = _ClientNetwork(self.loop, name, self._address_of, world.release)
         self._bootstrap = {-1 - index: address for index, address in enumerate(world.bootstrap)}
         self._brokers: dict[int, tuple[str, int]] = {}
         self.leaders: dict[TopicPartition, tuple[int, int]] = {}

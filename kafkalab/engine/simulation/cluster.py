@@ -72,8 +72,8 @@ class SimCluster(SimEnvironment):
         assert dynamic or not spare_controllers, "spare controllers need dynamic voters"
         for node_id in range(first, first + controllers + spare_controllers):
             roles.setdefault(node_id, set()).add("controller")
-        voters = {node_id: (_ip(node_id), CONTROLLER_PORT) for node_id in range(first, first + controllers)}
-        all_controllers = tuple((_ip(node_id), CONTROLLER_PORT) for node_id in range(first, first + controllers + spare_controllers))
+        voters = {node_id: (ip_of(node_id), CONTROLLER_PORT) for node_id in range(first, first + controllers)}
+        all_controllers = tuple((ip_of(node_id), CONTROLLER_PORT) for node_id in range(first, first + controllers + spare_controllers))
         replication_factor = str(min(3, brokers))
         settings = {
             **DEFAULTS,
@@ -91,7 +91,7 @@ class SimCluster(SimEnvironment):
                 roles=frozenset(names),
                 data_dir=node_directory(node_id),
                 cluster_id=self.cluster_id,
-                host=_ip(node_id),
+                host=ip_of(node_id),
                 broker_port=BROKER_PORT if "broker" in names else None,
                 controller_port=CONTROLLER_PORT if "controller" in names else None,
                 voters={} if dynamic else voters,
@@ -154,9 +154,19 @@ class SimCluster(SimEnvironment):
         return tuple(node_id for node_id, node in self.nodes.items() if node.is_controller)
 
     @property
+    def ensemble_ids(self) -> tuple[int, ...]:
+        """The ids of all ZooKeeper servers."""
+        return tuple(node_id for node_id, node in self.nodes.items() if node.spec.is_zookeeper)
+
+    @property
+    def kafka_nodes(self) -> list[SimNode]:
+        """The brokers and controllers that belong to the cluster now."""
+        return [node for node in self.nodes.values() if node.is_member and not node.spec.is_zookeeper]
+
+    @property
     def bootstrap(self) -> list[Address]:
         """The brokers' addresses."""
-        return [(_ip(node_id), BROKER_PORT) for node_id in self.broker_ids]
+        return [(ip_of(node_id), BROKER_PORT) for node_id in self.broker_ids]
 
     def active_controller(self) -> int | None:
         """The node that considers itself the active controller; if there are several, the one with the latest epoch."""
@@ -214,9 +224,8 @@ class SimCluster(SimEnvironment):
         image = self.image()
         if image is None or not self.is_ready() or self.active_controller() is None:
             return False
-        for node in self.nodes.values():
-            if not node.is_running or node.node is None or node.node.image.offset != image.offset:
-                return False
+        if not all(node.is_running and self.has_metadata(node, image) for node in self.kafka_nodes):
+            return False
         for topic in image.topics_by_id.values():
             for index, registration in topic.partitions.items():
                 if registration.leader < 0 or set(registration.isr) != set(registration.replicas):
@@ -227,6 +236,10 @@ class SimCluster(SimEnvironment):
                 if partition is None or not partition.is_leader or partition.leader_epoch != registration.leader_epoch:
                     return False
         return True
+
+    def has_metadata(self, sim: SimNode, image: MetadataImage) -> bool:
+        """Whether a node has caught up with the committed metadata."""
+        return sim.node is not None and sim.node.image.offset == image.offset
 
     def high_watermark(self, topic: str, partition: int) -> int:
         """The leader's high watermark; -1 if there is no leader."""
@@ -308,7 +321,7 @@ class SimCluster(SimEnvironment):
                     node_id=node_id,
                     roles=frozenset({"broker"}),
                     data_dir=node_directory(node_id),
-                    host=_ip(node_id),
+                    host=ip_of(node_id),
                     controller_port=None,
                 )
             )
@@ -325,5 +338,6 @@ class SimCluster(SimEnvironment):
         self._away[node_id] = node
 
 
-def _ip(node_id: int) -> str:
+def ip_of(node_id: int) -> str:
+    """The address of a node's machine."""
     return f"10.0.0.{node_id}"

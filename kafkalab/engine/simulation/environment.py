@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.protocol.codec import check_keys
+from kafkalab.engine.protocol.releases import KafkaRelease
 from kafkalab.engine.simulation.loop import Address, SimLoop
 from kafkalab.engine.simulation.network import SimNetwork
 from kafkalab.engine.simulation.scheduler import Scheduler
@@ -54,6 +55,8 @@ class SimEnvironment(ABC):
         """Called when a consumer has read something, with its name, topic, partition, and the offset after the last
         record."""
         self.failure: SimulationFailed | None = None
+        self.release: KafkaRelease | None = None
+        """The release whose versions clients keep to; None for the latest."""
         self._loop = self.client_loop("10.1.255.254")
         self._client_machines = 0
         self.closers: list[Callable[[], None]] = [check_keys()]

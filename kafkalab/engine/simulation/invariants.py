@@ -24,6 +24,8 @@ from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.simulation.cluster import SimCluster
 from kafkalab.engine.simulation.node import SimNode
 from kafkalab.engine.simulation.quorum_invariants import QuorumInvariants, SeenRaft
@@ -60,46 +62,50 @@ class Invariants:
         self._cluster = cluster
         self._seen: dict[int, _Seen] = {}
         self._silence = SilenceWatch(cluster)
-        self._quorum = QuorumInvariants(cluster)
-        self.image = self._quorum.loader.image
+        self.image = MetadataImage()
         """The committed metadata, even if only one node has it."""
         self._replicas = ReplicaInvariants(cluster, self.image, unclean=unclean)
         self.retention = self._replicas.retention
         self.registrations = RegistrationInvariants(cluster, self._replicas, unclean=unclean)
-        self._quorum.loader.add_publisher(self.registrations)
+        self._watch_quorum()
         cluster.watched_image = self.image
         cluster.checks.append(self.check)
         cluster.read_checks.append(self._replicas.read)
         cluster.sink.watchers.append(self._heard)
         for node in cluster.nodes.values():
-            node.on_vote = self._quorum.voted
+            node.on_vote = lambda sim, state: self._quorum.voted(sim, state)
+
+    def _watch_quorum(self) -> None:
+        """Take the committed metadata from the quorum's log."""
+        self._quorum = QuorumInvariants(self._cluster, self.image)
+        self._quorum.loader.add_publisher(self.registrations)
 
     def check(self, sim: SimNode) -> None:
         """Check a node after a step."""
         node = sim.node
         if node is None:
             return
-        raft = node.raft
-        if raft is None:
-            return
         seen = self._seen.get(sim.node_id)
         if seen is None or seen.life != sim.lives:
             seen = self._seen[sim.node_id] = _Seen(sim.lives, self._replicas.begin_life(sim.node_id))
+        if (raft := node.raft) is not None:
+            self._check_quorum_member(sim, raft, node.image, seen)
+        manager = node.replica_manager
+        if manager is not None:
+            self._replicas.check(sim, manager, seen.replicas)
+
+    def _check_quorum_member(self, sim: SimNode, raft: RaftNode, image: MetadataImage, seen: _Seen) -> None:
         progress = (raft.epoch, raft.is_leader, raft.high_watermark)
         if progress != seen.raft.progress:
             self._quorum.check(sim, seen.raft, progress)
             overdue = self._silence.overdue(self.image)
             if overdue is not None:
                 self._cluster.fail("fenced too late", overdue)
-        image = node.image
-        if image.offset == self.image.offset and (log := node.metadata_log) is not None:
+        if image.offset == self._quorum.loader.image.offset and (log := sim.metadata_log) is not None:
             start_offset = log.log_start_offset
             if seen.snapshot_offset != start_offset:
                 seen.snapshot_offset = start_offset
                 self._quorum.check_image(sim.node_id, image)
-        manager = node.replica_manager
-        if manager is not None:
-            self._replicas.check(sim, manager, seen.replicas)
 
     def _heard(self, event: Event) -> None:
         """A node has emitted an event."""
@@ -113,15 +119,16 @@ class Invariants:
 
         :raises SimulationFailed: when they do not.
         """
-        nodes = self._cluster.nodes.values()
+        nodes = self._cluster.kafka_nodes
 
         def is_converged() -> bool:
-            return all(sim.node is not None and sim.node.image.offset == self.image.offset for sim in nodes)
+            return all(self._cluster.has_metadata(sim, self.image) for sim in nodes)
 
         self._cluster.run_until(is_converged, CONVERGED_WITHIN_MS, "all nodes at the same offset of the metadata")
         for sim in nodes:
             assert sim.node is not None, "checked by is_converged"
-            self._quorum.check_image(sim.node_id, sim.node.image)
+            if sim.node.raft is not None:
+                self._quorum.check_image(sim.node_id, sim.node.image)
         self._cluster.raise_failure()
 
     def check_logs(self) -> None:

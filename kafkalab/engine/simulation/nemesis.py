@@ -218,13 +218,13 @@ class Nemesis:
 
         return up
 
-    def _is_protected(self, node_id: int) -> bool:
+    def is_protected(self, node_id: int) -> bool:
         """Whether a broker must not go down uncleanly now, because another one is still recovering."""
         self._lost_power = {one for one in self._lost_power if not self._has_recovered(one)}
         return node_id in self._world.broker_ids and bool(self._lost_power - {node_id})
 
     def _kill(self, episode: Episode) -> Callable[[], None] | None:
-        if self._is_protected(episode.nodes[0]):
+        if self.is_protected(episode.nodes[0]):
             return None
         self._world.kill(episode.nodes[0])
         return self._down(episode.nodes[0])
@@ -233,7 +233,7 @@ class Nemesis:
 
     def _stop(self, episode: Episode) -> Callable[[], None] | None:
         node_id = episode.nodes[0]
-        if not self._world.nodes[node_id].is_running or self._is_protected(node_id):
+        if not self._world.nodes[node_id].is_running or self.is_protected(node_id):
             return None
         self._world.stop(node_id, wait=False)
         return self._down(node_id)
@@ -241,7 +241,7 @@ class Nemesis:
     def _power_loss(self, episode: Episode) -> Callable[[], None] | None:
         node_id = episode.nodes[0]
         world = self._world
-        if self._is_protected(node_id) or not self._is_dispensable(node_id):
+        if self.is_protected(node_id) or not self._is_dispensable(node_id):
             return None
         self._lost_power.add(node_id)
         world.power_loss(node_id, torn_tail=None)
@@ -261,13 +261,14 @@ class Nemesis:
         if image is None:
             return False
         return all(
-            any(other != broker_id and self._is_in_service(other) for other in registration.isr)
+            any(other != broker_id and self.is_in_service(other) for other in registration.isr)
             for topic in image.topics_by_id.values()
             for registration in topic.partitions.values()
             if broker_id in registration.replicas
         )
 
-    def _is_in_service(self, broker_id: int) -> bool:
+    def is_in_service(self, broker_id: int) -> bool:
+        """Whether a broker runs, and its current life is registered and unfenced."""
         image, node = self._world.image(), self._world.nodes.get(broker_id)
         if image is None or node is None or node.node is None or not node.is_running:
             return False
@@ -277,7 +278,7 @@ class Nemesis:
     def _has_recovered(self, broker_id: int) -> bool:
         """Whether a broker is in the ISR of all its partitions again."""
         image = self._world.image()
-        if image is None or not self._is_in_service(broker_id):
+        if image is None or not self.is_in_service(broker_id):
             return False
         return all(
             broker_id in registration.isr
@@ -336,7 +337,7 @@ class Nemesis:
 
     def _fill_disk(self, episode: Episode) -> Callable[[], None] | None:
         node_id = episode.nodes[0]
-        if self._is_protected(node_id):
+        if self.is_protected(node_id):
             return None
         world = self._world
         world.fill_disk(node_id, free_bytes=int(episode.amount))

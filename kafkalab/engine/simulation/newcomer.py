@@ -150,6 +150,11 @@ class Newcomer:
         return len(found)
 
     def _unregister(self) -> None:
+        if self._world.ensemble_ids:
+            # A registration in ZooKeeper ends with its session.
+            self._repeat(self._clear_up)
+            return
+
         def answered(response: UnregisterBrokerResponse) -> bool:
             error = Errors(response.error_code)
             if error in (Errors.NONE, Errors.BROKER_ID_NOT_REGISTERED):

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from random import Random
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.faults.disk import DiskFault
@@ -15,6 +15,7 @@ from kafkalab.engine.log.partition.log import Log
 from kafkalab.engine.raft.quorum_state_store import ElectionState
 from kafkalab.engine.server.machine import Machine
 from kafkalab.engine.server.node import KafkaNode
+from kafkalab.engine.server.node_factory import AnyNode, new_node
 from kafkalab.engine.server.node_runner import GOODBYE_SHARE
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.simulation.loop import SimLoop
@@ -24,6 +25,9 @@ from kafkalab.engine.simulation.scheduler import Scheduler
 from kafkalab.engine.simulation.storage import MemoryStorage
 from kafkalab.engine.telemetry.events import NodeCrashed, NodeKilled, NodePaused, NodeResumed, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetrySink
+
+if TYPE_CHECKING:
+    from kafkalab.engine.zookeeper.server.state import ZkServerState
 
 CAUSE: Final = "simulation"
 
@@ -58,14 +62,21 @@ class SimNode:
         self.offset_ms = 0
         self.storage = MemoryStorage(Random(rng.getrandbits(64)), self._wall_ms)
         self.lives = 0
+        self.is_member = True
+        """A node that does not belong to the cluster, before or after its part in a migration, does not start."""
+        self._process: AnyNode | None = None
         self.node: KafkaNode | None = None
-        """The node of the current life; None while it is down."""
+        """The broker or controller of the current life; None while it is down."""
+        self.server: ZkServerState | None = None
+        """The same for a ZooKeeper server."""
         self.loop: SimLoop | None = None
         self.failure: str | None = None
         """Why the last life ended by itself."""
         self.on_step: Callable[[SimNode], None] | None = None
         self.on_vote: Callable[[SimNode, ElectionState], None] | None = None
         """Called with each election state that the quorum member persists."""
+        self.on_applied: Callable[[SimNode, int, bytes], None] | None = None
+        """Called with the zxid and the bytes of each transaction that the ZooKeeper server applies."""
         self.is_dark = False
         self.power_losses = 0
         self.is_stopping = False
@@ -91,16 +102,23 @@ class SimNode:
         """The metadata log of the current life."""
         return None if self.node is None else self.node.metadata_log
 
+    @property
+    def applied_zxid(self) -> int:
+        """The last transaction that the ZooKeeper server has applied; -1 while it is down."""
+        return -1 if self.server is None else self.server.zab.applied_zxid
+
     def flush_telemetry(self) -> None:
         """Have a running node report now the levels that would wait for their intervals."""
-        if self.node is not None and self.loop is not None and self.is_running:
-            self.loop.run(self.node.flush_telemetry)
+        if self._process is not None and self.loop is not None and self.is_running:
+            self.loop.run(self._process.flush_telemetry)
 
     # --- lives -----------------------------------------------------------------------------------------
 
     def start(self) -> None:
         """Start the node on its existing disks."""
         assert self.loop is None, f"node {self.node_id} runs already"
+        if not self.is_member:
+            return
         self.lives += 1
         self.is_stopping = False
         self.failure = None
@@ -114,13 +132,18 @@ class SimNode:
         loop.run(self._boot, (loop, machine))
 
     def _boot(self, loop: SimLoop, machine: Machine) -> None:
-        node = self.node = KafkaNode(self.spec, self._sink, loop.as_asyncio, self._give_up, machine)
+        node = self._process = new_node(self.spec, self._sink, loop.as_asyncio, self._give_up, machine)
+        if isinstance(node, KafkaNode):
+            self.node = node
+        else:
+            self.server = node.server.state
+            node.server.on_applied = None if self.on_applied is None else partial(self.on_applied, self)
         node.rules.referee = lambda rule_ids, take: take(self._rules.decide(rule_ids))
         node.rules.set(self._rules.states)
         task = loop.create_task(self._start(node))
         task.set_name(f"start of node {self.node_id}")
 
-    async def _start(self, node: KafkaNode) -> None:
+    async def _start(self, node: AnyNode) -> None:
         try:
             await node.start()
         except NodeFailed as e:
@@ -131,7 +154,8 @@ class SimNode:
             self.on_vote(self, state)
 
     def _end(self) -> None:
-        loop, self.loop, self.node = self.loop, None, None
+        loop, self.loop = self.loop, None
+        self._process = self.node = self.server = None
         self.storage.background = None
         if loop is not None:
             loop.kill()
@@ -158,7 +182,7 @@ class SimNode:
         self._sink.emit(NodeKilled(at_ms=self._wall_ms(), node_id=self.node_id, cause="power loss"))
 
     def _abandon(self) -> None:
-        node, loop = self.node, self.loop
+        node, loop = self._process, self.loop
         assert loop is not None
         loop.is_paused = False
         if node is not None:
@@ -167,7 +191,7 @@ class SimNode:
 
     def stop(self, timeout_ms: float, on_stopped: Callable[[], None] | None = None) -> None:
         """Start a controlled shutdown; the node is killed when the time is over."""
-        loop, node = self.loop, self.node
+        loop, node = self.loop, self._process
         if loop is None or node is None:
             return
         self.resume()
@@ -211,12 +235,17 @@ class SimNode:
     def jump_clock(self, seconds: float) -> None:
         """Move the wall clock forward, or back with a negative number."""
         self.offset_ms += int(seconds * 1000)
-        if self.node is not None:
-            self.node.set_clock_offset(self.offset_ms)
+        if self._process is not None:
+            self._process.set_clock_offset(self.offset_ms)
 
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace the faults of the disks."""
         self.storage.set_faults(faults)
+
+    def replace_disks(self) -> None:
+        """Give a node that is down empty disks."""
+        assert self.loop is None, f"node {self.node_id} still runs"
+        self.storage = MemoryStorage(Random(self._rng.getrandbits(64)), self._wall_ms)
 
     def apply_rules(self) -> None:
         """Give the node the cluster's rules, in a step of its own, after which it is checked. A paused one gets them when it continues."""

@@ -31,10 +31,10 @@ class SeenRaft:
 class QuorumInvariants:
     """Records the committed metadata log.
 
-    Its records are applied to an image of its own, even if no running node has them.
+    Its records are applied to ``image``, even if no running node has them.
     """
 
-    def __init__(self, cluster: SimCluster) -> None:
+    def __init__(self, cluster: SimCluster, image: MetadataImage) -> None:
         self._fail = cluster.fail
         self._leaders: dict[int, int] = {}
         self._votes: dict[tuple[int, int], int] = {}
@@ -42,7 +42,7 @@ class QuorumInvariants:
         self._granted: dict[tuple[int, int], int] = {}
         """Granted votes as reported by the voters, by voter and epoch."""
         self._committed = CommittedLog()
-        self.loader = MetadataLoader(MetadataImage())
+        self.loader = MetadataLoader(image)
 
     def voted(self, sim: SimNode, state: ElectionState) -> None:
         """A quorum member has persisted a vote."""

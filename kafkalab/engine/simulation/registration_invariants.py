@@ -35,6 +35,8 @@ class RegistrationInvariants:
         self._fail = cluster.fail
         self._power_losses_known: dict[tuple[TopicIdPartition, int], int] = {}
         """By partition and broker: the broker's number of power losses when it was last known to be in the ISR."""
+        self.is_on_zookeeper = False
+        """Whether the metadata is that of ZooKeeper's tree, where a broker's registration ends before the controller can react."""
         self.leader_changes = 0
         self.unclean_elections = 0
         self.unclean_partitions: set[TopicPartition] = set()
@@ -63,9 +65,9 @@ class RegistrationInvariants:
                 self._check_fenced(image, broker_id)
 
     def _check_fenced(self, image: MetadataImage, broker_id: int) -> None:
-        for topic in image.topics_by_id.values():
+        for topic in () if self.is_on_zookeeper else image.topics_by_id.values():
             for index, registration in topic.partitions.items():
-                if broker_id in registration.isr and (registration.leader >= 0 or image.features.get(ELR_FEATURE, 0) >= 1):
+                if broker_id in registration.isr and (registration.leader >= 0 or _has_elr(image)):
                     name = f"{topic.name}-{index}"
                     self._fail("fenced in isr", f"{name} has the fenced broker {broker_id} in its ISR {registration.isr}")
 
@@ -103,6 +105,8 @@ class RegistrationInvariants:
                 self.leader_changes += 1
             if now.leader not in before.isr and now.leader not in before.eligible_leader_replicas and not _has_taken_over(now, before):
                 self._elected_uncleanly(key, name, now, before, is_allowed=self._may_be_unclean(image, topic.name))
+        if not _has_elr(image) and before.isr == (now.leader,) and now.leader_epoch != before.leader_epoch:
+            self._check_last_member(key, name, now)
         # Do this last: the new leader may have lost records since it was last in the ISR.
         self._note_isr(key, image, now, before)
 
@@ -113,7 +117,7 @@ class RegistrationInvariants:
             broker = image.brokers.get(broker_id)
             if broker is None or broker.fenced:
                 self._check_fenced(image, broker_id)
-            elif before is None or broker_id in before.isr or self._replicas.is_registered(broker_id, image):
+            elif before is None or broker_id not in before.isr or _has_elr(image):
                 self._note_in_sync(key, broker_id, image)
 
     def _check_eligible(
@@ -129,7 +133,7 @@ class RegistrationInvariants:
         may have lost records (KIP-966)."""
         eligible = {*before.isr, *before.eligible_leader_replicas}
         is_clean = now.leader < 0 or now.leader == before.leader or now.leader in eligible
-        if image.features.get(ELR_FEATURE, 0) < 1 or len(now.isr) >= self._min_isr(image, topic, now) or not is_clean:
+        if not _has_elr(image) or len(now.isr) >= self._min_isr(image, topic, now) or not is_clean:
             return
         lost = (eligible & set(now.replicas)) - {*now.isr, *now.eligible_leader_replicas} - anew
         if lost:
@@ -179,12 +183,30 @@ class RegistrationInvariants:
             what = f"{name}: leader {now.leader} is in neither ISR {before.isr} nor ELR {before.eligible_leader_replicas}"
             self._fail("unclean election", f"{what} nor the last known leader {before.last_known_elr}")
         # The last known leader has all records, unless its machine has lost power since.
-        if not is_last_known or self._cluster.nodes[now.leader].power_losses > self._power_losses_known.get((key, now.leader), 0):
-            self._replicas.forgive(key)
-            if not self._unclean:
-                # A last known leader that lost unsynced records in a power loss is elected all the same (KIP-966).
-                self._replicas.restart_comparison(key, now.leader_epoch)
-                self.unclean_partitions.add(TopicPartition(name.rpartition("-")[0], key[1]))
+        # A last known leader that lost unsynced records in a power loss is elected all the same (KIP-966).
+        if not is_last_known or self._has_lost_power(key, now.leader):
+            self._forgive(key, name, now)
+
+    def _check_last_member(self, key: TopicIdPartition, name: str, now: PartitionRegistration) -> None:
+        """Without an ELR the last member of an ISR stays in it and is elected, even if it has lost power since it joined."""
+        if self._has_lost_power(key, now.leader):
+            self.unclean_elections += 1
+            self._forgive(key, name, now)
+            self._power_losses_known[key, now.leader] = self._cluster.nodes[now.leader].power_losses
+
+    def _has_lost_power(self, key: TopicIdPartition, broker_id: int) -> bool:
+        sim = self._cluster.nodes.get(broker_id)
+        return sim is not None and sim.power_losses > self._power_losses_known.get((key, broker_id), 0)
+
+    def _forgive(self, key: TopicIdPartition, name: str, now: PartitionRegistration) -> None:
+        self._replicas.forgive(key)
+        if not self._unclean:
+            self._replicas.restart_comparison(key, now.leader_epoch)
+            self.unclean_partitions.add(TopicPartition(name.rpartition("-")[0], key[1]))
+
+
+def _has_elr(image: MetadataImage) -> bool:
+    return image.features.get(ELR_FEATURE, 0) >= 1
 
 
 def _has_taken_over(now: PartitionRegistration, before: PartitionRegistration) -> bool:

@@ -284,5 +284,5 @@ class ReplicaInvariants:
 
     def is_registered(self, broker_id: int, image: MetadataImage) -> bool:
         """Whether the broker's current life is the registered one."""
-        sim = self._cluster.nodes.get(broker_id)
-        return sim is not None and sim.node is not None and sim.node.broker_epoch == image.brokers[broker_id].broker_epoch
+        sim, broker = self._cluster.nodes.get(broker_id), image.brokers.get(broker_id)
+        return sim is not None and sim.node is not None and broker is not None and sim.node.broker_epoch == broker.broker_epoch

@@ -33,6 +33,10 @@ from kafkalab.engine.simulation.telemetry import TimedEvent
 from kafkalab.engine.simulation.transfers import TransferClients, start_transfers
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS, WideNemesis, plan_wide_faults
 from kafkalab.engine.simulation.world import SimWorld
+from kafkalab.engine.simulation.zookeeper.faults import ZOOKEEPER_KINDS, ZooKeeperNemesis, plan_zookeeper_faults
+from kafkalab.engine.simulation.zookeeper.invariants import ZooKeeperInvariants
+from kafkalab.engine.simulation.zookeeper.load import ZooKeeperLoad, zookeeper_settings
+from kafkalab.engine.simulation.zookeeper.world import ZooKeeperWorld
 from kafkalab.engine.telemetry.events import LogCompacted
 
 TOPIC: Final = "orders"
@@ -42,6 +46,7 @@ BASE_CONFIG: Final[Mapping[str, str]] = {
     # A broker gives up registering after this time, as in Kafka. In a run the quorum always comes back.
     "initial.broker.registration.timeout.ms": "600000",
 }
+KILLS: Final = ("kill", "kill_controller", "kill_zookeeper", "power_loss", "power_loss_controller", "power_loss_zookeeper")
 SETTLE_WITHIN_MS: Final = 120_000.0
 READ_WITHIN_MS: Final = 60_000.0
 
@@ -74,6 +79,10 @@ class RunSettings:
     is_wide: bool = False
     """Whether the run also has topics that are compacted, short-lived or allow unclean leader election, members that
     commit late, and the faults in :data:`WIDE_KINDS`."""
+    zookeeper: int = 0
+    """The servers of a ZooKeeper ensemble, which takes the place of the controllers."""
+    migration: str = ""
+    """``forwards`` to the controllers, or ``back`` from half-way."""
 
 
 @dataclass(slots=True)
@@ -102,6 +111,8 @@ class RunOutcomes:
     deletions: int = 0
     """How often a broker deleted records by age or size."""
     compactions: int = 0
+    zookeeper_writes: int = 0
+    """Acknowledged writes of ZooKeeper's own clients."""
     digest: int = 0
     events: list[TimedEvent] = field(default_factory=list)
     notes: list[tuple[float, str]] = field(default_factory=list)
@@ -166,17 +177,23 @@ def run_seed(
     if settings.is_wide:
         config = {**HOUSEKEEPING, "replica.lag.time.max.ms": "4000", **config}
     dynamic = "voters" in settings.kinds or (settings.varies_config and rng.random() < 0.4)
-    world = SimWorld(
-        seed,
-        brokers=settings.brokers,
-        controllers=settings.controllers + (2 if settings.is_wide and settings.varies_config and wide.random() < 0.25 else 0),
-        config=config,
-        dynamic=dynamic,
-        spare_controllers=int(dynamic and rng.random() < 0.7),
-    )
+    world: SimWorld
+    if settings.zookeeper:
+        if settings.varies_config:
+            config = {**zookeeper_settings(Random(f"{seed}/zookeeper"), config), **config}
+        world = ZooKeeperWorld(seed, settings.brokers, settings.zookeeper, settings.controllers if settings.migration else 0, config)
+    else:
+        world = SimWorld(
+            seed,
+            brokers=settings.brokers,
+            controllers=settings.controllers + (2 if settings.is_wide and settings.varies_config and wide.random() < 0.25 else 0),
+            config=config,
+            dynamic=dynamic,
+            spare_controllers=int(dynamic and rng.random() < 0.7),
+        )
     ledger = keep_ledger(world)
     recorder = None if record is None else record_world(world, record, source="simulate", title=f"seed {seed}")
-    invariants = Invariants(world)
+    invariants = ZooKeeperInvariants(world) if isinstance(world, ZooKeeperWorld) else Invariants(world)
     history = History()
     outcomes = RunOutcomes(seed)
     for_ms = settings.minutes * 60_000.0
@@ -219,15 +236,18 @@ def run_seed(
 
 
 def _plan(seed: int, settings: RunSettings, world: SimWorld, for_ms: float) -> list[Episode]:
-    """The faults of a run: two plans from separate random generators, so that one does not affect the other."""
+    """The faults of a run: plans from separate random generators, so that one does not affect the other."""
     usual = tuple(kind for kind in settings.kinds if kind in KINDS)
     wide_kinds = tuple(kind for kind in settings.kinds if kind in WIDE_KINDS)
     planned: list[Episode] = []
     if usual or not settings.kinds:
         rng = Random(f"{seed}/nemesis")
-        planned += plan(rng, for_ms=for_ms, brokers=world.broker_ids, controllers=world.controller_ids, kinds=usual)
+        planned += plan(rng, for_ms=for_ms, brokers=world.broker_ids, controllers=(*world.controller_ids, *world.ensemble_ids), kinds=usual)
     if wide_kinds or (settings.is_wide and not settings.kinds):
         planned += plan_wide_faults(Random(f"{seed}/occasions"), for_ms=for_ms, kinds=wide_kinds)
+    own_kinds = tuple(kind for kind in settings.kinds if kind in ZOOKEEPER_KINDS)
+    if settings.zookeeper and (own_kinds or not settings.kinds):
+        planned += plan_zookeeper_faults(Random(f"{seed}/ensemble"), for_ms=for_ms, kinds=own_kinds)
     return sorted(planned, key=lambda episode: episode.at_ms)
 
 
@@ -276,7 +296,8 @@ def _run(
     ]
     for number, member in enumerate(members):
         world.at(world.now_ms + 3_000.0 * number, member.start)
-    nemesis = WideNemesis(
+    make_nemesis: Callable[..., WideNemesis] = ZooKeeperNemesis if settings.zookeeper else WideNemesis
+    nemesis = make_nemesis(
         world,
         outcomes.episodes,
         (TOPIC,),
@@ -287,9 +308,14 @@ def _run(
         unclean=[topic.name for topic in topics if topic.name == UNCLEAN],
     )
     nemesis.start()
+    load = None
+    if isinstance(invariants, ZooKeeperInvariants) and isinstance(nemesis, ZooKeeperNemesis):
+        load = ZooKeeperLoad(invariants, nemesis, tell, migration=settings.migration, for_ms=for_ms)
     world.run(for_ms)
     tell("all faults end")
     nemesis.finish()
+    if load is not None:
+        outcomes.zookeeper_writes = load.finish()
     producers += [extra.producer for extra in extras]
     writers: list[SimProducer | SimTransactor] = [*producers, *transfers.producers]
     for writer in writers:
@@ -298,7 +324,7 @@ def _run(
     if transfers.copiers:
         _finish_copies(world, transfers)
     outcomes.transactions = sum(one.ended for one in (*transfers.producers, *transfers.copiers))
-    outcomes.kills = sum(nemesis.counts.get(kind, 0) for kind in ("kill", "kill_controller", "power_loss", "power_loss_controller"))
+    outcomes.kills = sum(nemesis.counts.get(kind, 0) for kind in KILLS)
     world.check_ends()
     reader = SimConsumer(world, "reader-at-the-end", history, partitions)
     reader.start()

@@ -37,10 +37,12 @@ def start_transfers(world: SimWorld, history: History, rng: Random, *, producers
     transfers = [TopicPartition(TRANSFERS, index) for index in range(PARTITIONS)]
     copies = [TopicPartition(COPIES, index) for index in range(COPIES_PARTITIONS)]
     clients = TransferClients([*transfers, *copies])
+    has_version_2 = world.release is None or world.release.has_feature("transaction.version")
     for number in range(1, producers + 1):
-        name = f"transfer-{number}"
-        clients.producers.append(SimTransactor(world, name, history, transfers, pause_ms=PAUSE_MS, is_old=rng.random() < 0.3))
-    clients.copiers.append(SimCopier(world, "copier", history, transfers, copies, pause_ms=COPIER_PAUSE_MS))
+        is_old = rng.random() < 0.3 or not has_version_2
+        clients.producers.append(SimTransactor(world, f"transfer-{number}", history, transfers, pause_ms=PAUSE_MS, is_old=is_old))
+    if has_version_2:
+        clients.copiers.append(SimCopier(world, "copier", history, transfers, copies, pause_ms=COPIER_PAUSE_MS))
     clients.consumers.append(SimConsumer(world, "consumer-of-transfers", history, clients.partitions, is_committed=True))
     for producer in (*clients.producers, *clients.copiers):
         producer.start()

@@ -146,6 +146,11 @@ class WideNemesis(Nemesis):
 
     # --- the quorum ------------------------------------------------------------------------------------
 
+    def _is_quorum_whole(self, voters: frozenset[int]) -> bool:
+        """Whether there are voters, all of them run, and none is a broker."""
+        world = self._world
+        return bool(voters) and voters.isdisjoint(world.broker_ids) and all(world.nodes[one].is_running for one in voters)
+
     def _kill_voter(self, episode: Episode) -> Callable[[], None] | None:
         """Kill the leader, and each voter right after it has voted for another one; then let them elect without that
         candidate.
@@ -155,7 +160,7 @@ class WideNemesis(Nemesis):
         """
         world, rng = self._world, Random(int(episode.amount))
         leader, voters = world.active_controller(), world.voter_ids()
-        if leader is None or not voters.isdisjoint(world.broker_ids) or not all(world.nodes[one].is_running for one in voters):
+        if leader is None or not self._is_quorum_whole(voters):
             return None
         has_power = rng.random() < 0.5
         back_ms = rng.uniform(50.0, 1_000.0)
@@ -216,7 +221,7 @@ class WideNemesis(Nemesis):
         hear of each other."""
         world, rng = self._world, Random(int(episode.amount))
         leader, voters = world.active_controller(), world.voter_ids()
-        if leader is None or not voters.isdisjoint(world.broker_ids) or not all(world.nodes[one].is_running for one in voters):
+        if leader is None or not self._is_quorum_whole(voters):
             return None
         links = list(combinations(sorted(voters), 2))
         for one, other in links:
@@ -248,7 +253,7 @@ class WideNemesis(Nemesis):
         world, rng = self._world, Random(int(episode.amount))
         found = self._partition(rng, self._topics)
         controller = world.active_controller()
-        if found is None or controller is None or controller in world.broker_ids:
+        if found is None or controller is None or controller == found[2].leader:
             return None
         name, index, registration = found
         leader = registration.leader
@@ -306,7 +311,7 @@ class WideNemesis(Nemesis):
 
         def strike() -> None:
             isr = world.isr(name, index)
-            if all(world.nodes[one].is_alive and not self._is_protected(one) for one in isr):
+            if all(world.nodes[one].is_alive and not self.is_protected(one) for one in isr):
                 for one in isr:
                     world.kill(one)
                     ups.append(self._down(one))
@@ -392,7 +397,7 @@ class WideNemesis(Nemesis):
         return super()._act(episode)
 
     def _kill_newcomer(self, episode: Episode) -> Callable[[], None] | None:
-        if not self._newcomer.is_here or self._is_protected(NEWCOMER_ID) or not self._world.nodes[NEWCOMER_ID].is_alive:
+        if not self._newcomer.is_here or self.is_protected(NEWCOMER_ID) or not self._world.nodes[NEWCOMER_ID].is_alive:
             return None
         self._world.kill(NEWCOMER_ID)
         return self._newcomer.restart

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
+from itertools import product
 from typing import Any, Final
 
 from kafkalab.engine.cluster.command import CLIENTS_NAME, Party
@@ -73,27 +74,37 @@ class SimWorld(SimCluster):
     def isolate(self, a: Party, b: Party | None = None) -> None:
         """Cut the link between two parties in both directions; without ``b``, the links of a node to all other nodes, but
         not to clients."""
-        first = _party(a)
-        for other in [_party(b)] if b is not None else [node_id for node_id in self.nodes if node_id != first]:
-            self._impair(first, other, both_ways=True, is_cut=True)
+        for other in [b] if b is not None else [node_id for node_id in self.nodes if node_id not in self._ends(a)]:
+            self._impair(a, other, both_ways=True, is_cut=True)
 
     def cut(self, a: Party, b: Party) -> None:
         """Cut one direction: data from ``a`` does not reach ``b``."""
-        self._impair(_party(a), _party(b), both_ways=False, is_cut=True)
+        self._impair(a, b, both_ways=False, is_cut=True)
 
     def delay(self, a: Party, b: Party, ms: float, jitter: float = 0.0, *, one_way: bool = False) -> None:
         """Delay the data between two parties, or only that from ``a``, by ``ms`` ± ``jitter``."""
-        self._impair(_party(a), _party(b), both_ways=not one_way, delay_ms=ms, jitter_ms=jitter)
+        self._impair(a, b, both_ways=not one_way, delay_ms=ms, jitter_ms=jitter)
 
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool = False) -> None:
         """Lose each chunk with this probability, so that it must be retransmitted."""
-        self._impair(_party(a), _party(b), both_ways=not one_way, loss=probability)
+        self._impair(a, b, both_ways=not one_way, loss=probability)
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool = False) -> None:
         """Limit the bytes per second of each connection; 0 removes the limit."""
-        self._impair(_party(a), _party(b), both_ways=not one_way, bytes_per_second=bytes_per_second)
+        self._impair(a, b, both_ways=not one_way, bytes_per_second=bytes_per_second)
 
-    def _impair(self, source: int, target: int, *, both_ways: bool, **what: Any) -> None:
+    def _ends(self, party: Party) -> tuple[int, ...]:
+        """The parties of the network that a name stands for."""
+        if isinstance(party, int):
+            return (party,)
+        return (CLIENTS,) if party == CLIENTS_NAME else self.ensemble_ids
+
+    def _impair(self, a: Party, b: Party, *, both_ways: bool, **what: Any) -> None:
+        for source, target in product(self._ends(a), self._ends(b)):
+            if source != target:
+                self._impair_link(source, target, both_ways=both_ways, **what)
+
+    def _impair_link(self, source: int, target: int, *, both_ways: bool, **what: Any) -> None:
         self.network.impair(source, target, **what)
         if both_ways:
             self.network.impair(target, source, **what)
@@ -110,7 +121,10 @@ class SimWorld(SimCluster):
 
     def heal(self, a: Party | None = None, b: Party | None = None) -> None:
         """Remove the faults between two parties, of one party, or of all."""
-        parties = {_party(one) for one in (a, b) if one is not None}
+        for parties in product(*(self._ends(one) for one in (a, b) if one is not None)):
+            self._heal_links(set(parties))
+
+    def _heal_links(self, parties: set[int]) -> None:
         healed = sorted({_direction(fault) for fault in self.network.faults if parties <= {fault.source, fault.target}})
         self.network.heal(*sorted(parties))
         wall_ms = SimClock(self._loop, 0).wall_ms()
@@ -229,10 +243,6 @@ class SimWorld(SimCluster):
             on_answer(Errors.VOTER_NOT_FOUND)
         else:
             self.admin.remove_voter(self.cluster_id, node_id, voter.key.directory_id, on_answer)
-
-
-def _party(party: Party) -> int:
-    return CLIENTS if party == CLIENTS_NAME else party
 
 
 def _direction(fault: LinkFault) -> tuple[int, int]:

@@ -1,0 +1,66 @@
+"""What a run in ZooKeeper mode adds to the usual clients and faults: settings, ZooKeeper's own clients, and a migration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from random import Random
+from typing import Final
+
+from kafkalab.engine.simulation.zookeeper.client import RegisterHistory, SimZooKeeperUser
+from kafkalab.engine.simulation.zookeeper.faults import ZooKeeperNemesis
+from kafkalab.engine.simulation.zookeeper.invariants import ZooKeeperInvariants
+from kafkalab.engine.simulation.zookeeper.migration import SimMigration
+from kafkalab.engine.simulation.zookeeper.world import SESSION_TIMEOUT
+
+MIGRATIONS: Final = ("forwards", "back")
+USERS: Final = 2
+MIGRATED_WITHIN_MS: Final = 300_000.0
+
+
+def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]:
+    """The settings of a seed for the ensemble and its brokers, whose sessions are as long as those with KRaft."""
+    return {
+        SESSION_TIMEOUT: config.get("broker.session.timeout.ms", "9000"),
+        "syncLimit": rng.choice(("3", "8")),
+        # A leader that has started from a snapshot must send one to followers that are further behind.
+        "snapCount": rng.choice(("10", "100", "100000")),
+        # With a low limit the controller splits its changes into several multis.
+        "jute.maxbuffer": rng.choice(("4096", "1048575")),
+    }
+
+
+class ZooKeeperLoad:
+    """Starts at once.
+
+    :param migration: one of :data:`MIGRATIONS`, or empty.
+    """
+
+    def __init__(
+        self,
+        invariants: ZooKeeperInvariants,
+        nemesis: ZooKeeperNemesis,
+        tell: Callable[[str], None],
+        *,
+        migration: str,
+        for_ms: float,
+    ) -> None:
+        world = self._world = invariants.world
+        history = RegisterHistory(world, invariants.ensemble)
+        self._users = [SimZooKeeperUser(world, f"user-{number}", history, invariants.ensemble) for number in range(1, USERS + 1)]
+        self._migration = SimMigration(invariants, nemesis, tell, rolls_back=migration == "back", for_ms=for_ms) if migration else None
+
+    def finish(self) -> int:
+        """After the last fault, wait for the end of the migration and for all answers. Returns the acknowledged writes.
+
+        :raises SimulationFailed: when they do not come.
+        """
+        world, migration = self._world, self._migration
+        due_ms = world.now_ms + MIGRATED_WITHIN_MS
+        while migration is not None and migration.awaited:
+            if world.now_ms > due_ms:
+                world.fail("not in time", f"the migration still waits for {migration.awaited}")
+            world.run(100.0)
+        for user in self._users:
+            user.stop()
+        world.run_until(lambda: all(user.is_done for user in self._users), what="answers to all of ZooKeeper's clients")
+        return sum(user.acknowledged for user in self._users)
