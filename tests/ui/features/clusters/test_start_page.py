@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import socket
 from pathlib import Path
 
 import pytest
@@ -90,6 +91,28 @@ def test_clusters_are_changed_copied_made_renamed_and_deleted(home: Path) -> Non
         assert not copy.exists() and (home / "data" / "cluster" / "cluster.json").exists()
 
     use_program(SMALL, home, script)
+
+
+@pytest.mark.thorough
+def test_the_preset_with_zookeeper_starts_beside_a_busy_port(home: Path) -> None:
+    def script(user: User) -> Steps:
+        yield user.sees("Default")
+        user.trigger("clusters.new")
+        form = user.dialog(NewClusterForm)
+        assert form.controllers.isVisible() and not form.zookeeper_port.isVisible()
+        form.preset.setCurrentText("ZooKeeper")
+        assert form.zookeeper_port.isVisible() and not form.controllers.isVisible()
+        form.brokers.setValue(1)
+        form.port.setValue(0)
+        form.zookeeper_port.setValue(busy.getsockname()[1])
+        form.submit_button.click()
+        yield lambda: "meant for ZooKeeper" in user.banner
+        user.trigger("cluster.start")
+        yield user.sees("ZooKeeper")
+        assert set(user.session.cluster.nodes) == {1, 201, 202, 203}
+
+    with socket.create_server(("127.0.0.1", 0)) as busy:
+        use_program(SMALL, home, script)
 
 
 @pytest.mark.thorough

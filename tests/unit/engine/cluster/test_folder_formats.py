@@ -68,9 +68,10 @@ def consumer_protocol(lab: Lab) -> Errors:
 def test_a_folder_of_each_format_opens_whole_again_and_again(archive: Path, tmp_path: Path) -> None:
     unpack(archive, tmp_path)
     (folder,) = tmp_path.iterdir()
+    zookeeper = int(archive.name == "format-2.tar.xz")
     for start in (1, 2):
-        with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab:
-            assert (lab.broker_ids, lab.controller_ids) == ((1, 2), (101,))
+        with Lab(brokers=2, controllers=1, zookeeper=zookeeper, data_dir=folder, config=SETTINGS) as lab:
+            assert lab.node_ids == (1, 2, 201 if zookeeper else 101)
             assert values(lab, "orders", 120) == sorted(f"orders {number}" for number in range(120)), f"start {start}"
             assert values(lab, "prices", 100) == sorted(f"prices {number}" for number in range(100)), f"start {start}"
             assert committed(lab, "audit") == [30, 7], f"start {start}"
@@ -97,5 +98,5 @@ def test_the_refusal_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path
         wait_for(lambda: consumer_protocol(lab) is not Errors.UNSUPPORTED_VERSION, "the broker knows of the upgrade")
 
 
-def test_there_is_a_folder_of_the_first_format() -> None:
-    assert FOLDERS[0].name == "format-1.tar.xz"
+def test_there_is_a_folder_of_each_format() -> None:
+    assert [path.name for path in FOLDERS] == ["format-1.tar.xz", "format-2.tar.xz"]

@@ -4,7 +4,7 @@
     PYTHONPATH=../old python -P tests/unit/engine/cluster/folders/write_folder.py /tmp/format-N
     tar -cJf tests/unit/engine/cluster/folders/format-N.tar.xz -C /tmp format-N
 
-It uses only what the first release had, so that it runs with each.
+It uses only what the first release had, so that it runs with each. Format 2 is that of clusters on ZooKeeper: add the word zookeeper.
 """
 
 from __future__ import annotations
@@ -25,8 +25,10 @@ def fill(lab: Lab, topic: str, numbers: range, codec: str) -> None:
     assert producer.flush(30) == 0
 
 
-def main(folder: Path) -> None:
-    with Lab(brokers=2, controllers=1, data_dir=folder) as lab:
+def main(folder: Path, on_zookeeper: bool) -> None:
+    # A snapshot and a log after it; and short sessions, because each opening waits for those of the killed brokers.
+    mode = {"zookeeper": 1, "config": {"snapCount": 40, "zookeeper.session.timeout.ms": 1_500}} if on_zookeeper else {}
+    with Lab(brokers=2, controllers=1, data_dir=folder, **mode) as lab:
         lab.create_topic("orders", partitions=2, replication_factor=2, config={"retention.ms": -1})
         lab.create_topic("prices", partitions=2, replication_factor=2, config={"cleanup.policy": "compact"})
         for turn, codec in enumerate(("none", "gzip", "snappy", "lz4", "zstd")):
@@ -44,4 +46,4 @@ def main(folder: Path) -> None:
         lab.kill(1)
 
 
-main(Path(sys.argv[1]))
+main(Path(sys.argv[1]), "zookeeper" in sys.argv[2:])
