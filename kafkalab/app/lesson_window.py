@@ -15,6 +15,7 @@ from kafkalab.app.hosts import DeferredReader, RestartableHost
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, roles_of_nodes
 from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.lessons.catalogue import LessonEntry
 from kafkalab.lessons.lesson import Lesson
 from kafkalab.lessons.play import first_view
@@ -55,8 +56,10 @@ class LessonWindow(QObject):
         self.gateway = CommandGateway(self.host, parent=self, node_name=self.cluster.node_name)
         # The cluster starts while the window is built.
         self.gateway.start_cluster()
-        for node_id, roles in roles_of_nodes(options.brokers, options.controllers, combined=options.combined).items():
-            self.cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles)
+        for node_id, roles in roles_of_nodes(
+            options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper
+        ).items():
+            self.cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles, is_zookeeper=ZOOKEEPER in roles)
         own = {"layout/geometry": replaced.saveGeometry(), "offers": False}
         self.window = MainWindow(self.cluster, self.gateway, GuestSettings(replaced.settings, own), meter=meter)
         self.window.setWindowTitle(window_title(f"{lesson.title} – KafkaLab"))

@@ -24,6 +24,7 @@ from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan, remembered_plan, roles_in_folder, roles_of_nodes
 from kafkalab.engine.cluster.processes.child_process import ChildProcess
 from kafkalab.engine.cluster.saved.folders import is_of_kafka
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.ui.bridge.command_gateway import CommandGateway, CommandResult
 from kafkalab.ui.bridge.saved_clusters import Switch, Switcher
 from kafkalab.ui.language import tr, tr_message
@@ -154,10 +155,12 @@ class DesktopApp(Session):
 def _expect_nodes(cluster: ClusterModel, options: ClusterOptions) -> None:
     nodes = {}
     with suppress(HostError):  # The start will fail and show the reason.
-        nodes = roles_of_nodes(options.brokers, options.controllers, combined=options.combined)
+        nodes = roles_of_nodes(options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper)
         if (left_by_kafka := _find_kafka_node(folder_of(options))) is not None:
             nodes = {node.node_id: node.roles for node in left_by_kafka.nodes}
         else:
-            nodes = roles_in_folder(folder_of(options), options.brokers, options.controllers, combined=options.combined)
+            nodes = roles_in_folder(
+                folder_of(options), options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper
+            )
     for node_id, roles in nodes.items():
-        cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles)
+        cluster.expect_node(node_id, is_broker=BROKER in roles, is_controller=CONTROLLER in roles, is_zookeeper=ZOOKEEPER in roles)

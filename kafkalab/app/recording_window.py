@@ -63,7 +63,13 @@ class RecordingWindow(QObject):
         about = recording.about
         model = AttachedModel(Attachment(about.bootstrap_servers, is_read_only=True)) if about.source == ATTACHED_SOURCE else ClusterModel()
         for node in about.nodes:
-            model.expect_node(node.node_id, is_broker=node.is_broker, is_controller=node.is_controller, address=node.address)
+            model.expect_node(
+                node.node_id,
+                is_broker=node.is_broker,
+                is_controller=node.is_controller,
+                is_zookeeper=node.is_zookeeper,
+                address=node.address,
+            )
         self._gateway = CommandGateway(_RecordedHost(recording), parent=self, node_name=model.node_name)
         self.window = MainWindow(model, self._gateway, settings, has_cluster=False)
         scenario = recorded_scenario(recording) if about.source == SCENARIO_SOURCE else None

@@ -57,7 +57,7 @@ TICK_MS: Final = 1_000
 _SLOW_PARTS: Final = frozenset(Part) - {Part.TIMELINE}
 _HEARTBEAT_PARTS: Final = frozenset({Part.RATES, Part.CONNECTIONS, Part.QUORUM_OFFSETS})
 """These change in a cluster without clients too."""
-_HEARTBEAT_KINDS: Final = frozenset({LinkKind.NODE, LinkKind.QUORUM, LinkKind.CONNECTION, LinkKind.LINK})
+_HEARTBEAT_KINDS: Final = frozenset({LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE, LinkKind.CONNECTION, LinkKind.LINK})
 """The things in whose facts those changes show."""
 
 

@@ -15,6 +15,7 @@ from kafkalab.engine.cluster.commands import COMMANDS, ClusterCommands
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import RecordOptions
 from kafkalab.engine.cluster.plan.layout import BROKER, CONTROLLER, ClusterPlan
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.telemetry.hub import TelemetryHub
 from kafkalab.engine.telemetry.recorded import CommandGiven
 
@@ -48,7 +49,13 @@ class RecordedCommands(ClusterCommands, ClientFindings):
             cluster_id=cluster.cluster_id,
             bootstrap_servers=",".join(node.address for node in cluster.brokers),
             nodes=tuple(
-                RecordedNode(node_id=one.node_id, is_broker=BROKER in one.roles, is_controller=CONTROLLER in one.roles, address=one.address)
+                RecordedNode(
+                    node_id=one.node_id,
+                    is_broker=BROKER in one.roles,
+                    is_controller=CONTROLLER in one.roles,
+                    address=one.address,
+                    is_zookeeper=ZOOKEEPER in one.roles,
+                )
                 for one in cluster.nodes
             ),
             has_contents=record.has_contents,

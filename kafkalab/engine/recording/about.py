@@ -19,6 +19,7 @@ class RecordedNode:
     is_broker: bool
     is_controller: bool
     address: str = ""
+    is_zookeeper: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

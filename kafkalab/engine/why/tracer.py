@@ -9,7 +9,9 @@ from math import inf
 from typing import Final
 
 from kafkalab.engine.common.ids import OFFSETS_TOPIC
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.ledger import RecordsLost
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.rules import RuleChanged, RuleHit
@@ -19,6 +21,7 @@ from kafkalab.engine.telemetry.wording.voice import Voice
 from kafkalab.engine.why.chain import Chain, ChainStep, Thing
 from kafkalab.engine.why.faults import CLIENTS, absences, link_faults, obstacles
 from kafkalab.engine.why.history import E, EventHistory
+from kafkalab.engine.why.zookeeper import succession
 
 ONE_COMMIT_MS: Final = 1_000.0
 """The events of one commit of the controller are stamped one after the other, on a busy machine this far apart."""
@@ -94,6 +97,10 @@ class Tracer:
         match event:
             case ev.PartitionChanged():
                 self._partition_changed(event)
+            case ev.BrokerFenced() if (ended := self._last_session(event)) is not None:
+                self.trace(ended)
+                # If the broker was the controller, it was fenced by its successor.
+                self.trace(*history.find(zk.ControllerElectionStepped, ended.at_ms, event.at_ms, lambda one: one.step == "won")[-1:])
             case ev.BrokerFenced() if event.silent_ms:
                 self.silence(event.broker_id, [event.node_id], event.at_ms - event.silent_ms, event.at_ms)
             case ev.BrokerFenced():
@@ -105,6 +112,14 @@ class Tracer:
                 self.trace(*absences(history, event.node_id, event.at_ms - 1, event.at_ms))
             case ev.QuorumLeaderElected():
                 self._quorum_leader_elected(event)
+            case zk.ZkSessionEnded() if event.is_expired and event.broker_id >= 0:
+                self.silence(event.broker_id, self._servers(), event.at_ms - event.timeout_ms, event.at_ms)
+            case zk.ZkSessionChanged() if event.state == "expired":
+                self.trace(history.latest(zk.ZkSessionEnded, event.at_ms, lambda one: one.session_id == event.session_id))
+            case zk.EnsembleLeaderElected():
+                self._ensemble_leader_elected(event)
+            case zk.ControllerElectionStepped():
+                self._election_stepped(event)
             case ev.LogTruncated() | RecordsLost() | ev.FirstWriteAcknowledged():
                 self.trace(self.election(event.topic, event.partition, event.at_ms))
             case ev.CoordinatorLoaded():
@@ -147,6 +162,44 @@ class Tracer:
             lambda one: (one.candidate_id, one.epoch, one.pre_vote) == (event.node_id, event.epoch, False),
         )
         self.tell(stood, next((one for one in own if (one.new_state, one.epoch) == ("candidate", event.epoch)), None), *votes)
+
+    # --- ZooKeeper ---------------------------------------------------------------------------------
+
+    def _servers(self) -> set[int] | None:
+        """The ensemble's servers; None if their starts were not recorded."""
+        return {one.node_id for one in self.history.find(ev.NodeStarted, where=lambda one: one.role == ZOOKEEPER)} or None
+
+    def _last_session(self, fenced: ev.BrokerFenced) -> zk.ZkSessionEnded | None:
+        """The end of the session in which a broker was last in service."""
+        history, broker_id = self.history, fenced.broker_id
+        back = history.latest(ev.BrokerUnfenced, fenced.at_ms - 1, lambda one: one.broker_id == broker_id)
+        since_ms = -inf if back is None else back.at_ms
+        ends = history.find(zk.ZkSessionEnded, since_ms, fenced.at_ms + ONE_COMMIT_MS, lambda one: one.broker_id == broker_id)
+        return next((one for one in ends if one.ephemerals), None)
+
+    def _ensemble_leader_elected(self, event: zk.EnsembleLeaderElected) -> None:
+        history = self.history
+        if (former := history.latest(zk.EnsembleLeaderElected, event.at_ms, lambda one: one.epoch < event.epoch)) is None:
+            return
+        looks = history.find(zk.EnsembleStateChanged, former.at_ms, event.at_ms, lambda one: one.new_state == "looking")
+        began_ms, servers = looks[0].at_ms if looks else event.at_ms, self._servers()
+        # Either the leader was lost, or it lost its followers.
+        if not self.trace(*obstacles(history, former.node_id, servers, began_ms, began_ms)):
+            self.trace(*(one for other in sorted(servers or former.followers) for one in absences(history, other, began_ms, began_ms)))
+        self.tell(*looks[:1])
+
+    def _election_stepped(self, event: zk.ControllerElectionStepped) -> None:
+        is_of_winner = event.step in ("won", "read", "pushed")
+        steps = succession(self.history, event.controller_epoch - is_of_winner)
+        if event.step in ("read", "pushed"):
+            self.trace(steps.won)
+            self.tell(steps.read)
+        elif event.step != "lost" and not self.trace(steps.ended) and steps.former is not None and steps.vacant is not None:
+            self.missing(
+                steps.vacant.at_ms - 1, self.say.tr("No session has ended: a client or the controller itself deleted /controller.")
+            )
+        if event.step == "won":
+            self.tell(steps.vacant)
 
     # --- partitions --------------------------------------------------------------------------------
 

@@ -48,7 +48,7 @@ _ADVICE: Final[Mapping[str, str]] = {
     ),
     "INVALID_REPLICA_ASSIGNMENT": translatable("Enter registered brokers only, each of them once."),
     "NO_REASSIGNMENT_IN_PROGRESS": translatable("The move is already complete."),
-    "NOT_CONTROLLER": translatable("The quorum has no leader. Restart controllers until a majority is running."),
+    "NOT_CONTROLLER": translatable("There is no active controller. The Cluster page says what it is waiting for."),
     "REQUEST_TIMED_OUT": translatable("Look in the timeline for the node that does not answer, restart it, and try again."),
 }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from kafkalab.ui.itemmodels.inspected import Fact, Inspection
 from kafkalab.ui.itemmodels.inspected_faults import fault_facts
+from kafkalab.ui.itemmodels.inspected_zookeeper import server_facts, session_facts
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
@@ -54,6 +55,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         facts.append(Fact(tr("process id"), str(node.pid)))
     if node.is_controller:
         facts += _member_facts(model, node.node_id, now_ms)
+    facts += server_facts(model, node) if node.is_zookeeper else session_facts(model, node, now_ms)
     if node.is_broker:
         facts += [
             Fact(tr("broker epoch"), format_offset(node.broker_epoch)),
@@ -93,6 +95,8 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         Fact(tr("connections"), format_count(model.connections_of(node.node_id))),
         *(Fact(reason.replace("_", " "), format_count(count), Tone.WARN) for reason, count in node.bad_input if count),
     ]
+    if node.is_zookeeper:
+        shown.more_title, shown.more = "", []
     # Injected faults come first: they explain the rest.
     shown.facts[:0] = fault_facts(model, node)
     shown.actions = [

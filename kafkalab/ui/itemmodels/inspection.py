@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from kafkalab.engine.telemetry.levels import ConnectionKey
 from kafkalab.ui.itemmodels.inspected import ROWS_LISTED_MAX, Fact, Inspection
 from kafkalab.ui.itemmodels.inspected_clients import inspect_client, inspect_connection, inspect_group
@@ -12,6 +14,7 @@ from kafkalab.ui.itemmodels.inspected_faults import inspect_link
 from kafkalab.ui.itemmodels.inspected_nodes import inspect_node, inspect_quorum
 from kafkalab.ui.itemmodels.inspected_partitions import inspect_partition, inspect_topic
 from kafkalab.ui.itemmodels.inspected_transactions import inspect_transaction
+from kafkalab.ui.itemmodels.inspected_zookeeper import controller_fact, inspect_ensemble
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.faults import party_name
@@ -50,6 +53,8 @@ def inspect(model: ClusterModel, link: Link | None, now_ms: float) -> Inspection
             return None if connection is None else inspect_connection(model, connection)
         case LinkKind.QUORUM:
             return inspect_quorum(model)
+        case LinkKind.ENSEMBLE:
+            return inspect_ensemble(model) if model.has_ensemble else None
         case LinkKind.LINK:
             return inspect_link(model, link)
         case LinkKind.CLUSTER | LinkKind.FAILOVER | LinkKind.PLACE | LinkKind.FINDING:
@@ -80,15 +85,7 @@ def _cluster(model: ClusterModel) -> Inspection:
         ),
         Fact(tr("groups"), format_count(len(model.groups))),
         Fact(tr("clients"), UNKNOWN if model.attachment else model.client_words),
-        Fact(
-            tr("controller"),
-            tr("{id} · epoch {epoch}").format(id=model.quorum.leader_id, epoch=model.quorum.epoch)
-            if model.quorum.leader_id >= 0
-            else UNKNOWN
-            if model.attachment
-            else tr("none"),
-            link=Link.quorum(),
-        ),
+        replace(controller_fact(model), value=UNKNOWN) if model.attachment and model.controller_id < 0 else controller_fact(model),
     ]
     faults = model.faults.links
     shown.more_title = tr("Injected faults") if faults else ""

@@ -206,6 +206,10 @@ class SidebarModel(QAbstractItemModel):
         words, tip = sign.word, node.obstacle or tr_message(node.cause) or node.address
         if node.state is NodeState.IN_SERVICE:
             words = tr("active") if quorum.leader_id == node.node_id else ""
+            if node.is_zookeeper:
+                words = tr("leader") if self._cluster.ensemble.leader_id == node.node_id else ""
+            elif self._cluster.ensemble.controller_id == node.node_id:
+                words = tr("controller")
             tip = raft_state(member.state) if (member := quorum.members.get(node.node_id)) is not None and node.is_controller else tip
         elif node.is_down and node.since_ms > 0:
             words = tr("{state} {ago}").format(state=words, ago=short_ago(now_ms - node.since_ms))

@@ -216,11 +216,11 @@ class SortedTable(TableModel[Any]):
 def _sort_key(value: object) -> tuple[int, Any]:
     if isinstance(value, (int, float)):
         return 0, value
-    return (1, tuple(map(_sort_key, value))) if isinstance(value, tuple) else (2, _natural(str(value)))
+    return (1, tuple(map(_sort_key, value))) if isinstance(value, tuple) else (2, natural(str(value)))
 
 
 @lru_cache(maxsize=16_384)
-def _natural(text: str) -> str:
+def natural(text: str) -> str:
     """A text in which ``orders-2`` sorts before ``orders-10``."""
     return re.sub(r"\d+", lambda digits: digits[0].zfill(20), text.casefold())
 

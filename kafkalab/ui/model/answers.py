@@ -7,13 +7,15 @@ from typing import NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.ledger import LedgerEntry, RecordsLost
 from kafkalab.engine.telemetry.wording import words_of
 from kafkalab.engine.why.chain import ChainStep, Thing
 from kafkalab.engine.why.entries import offsets_words, trace_entry
 from kafkalab.engine.why.errors import trace_error
-from kafkalab.engine.why.faults import absences, link_faults
+from kafkalab.engine.why.faults import absences, link_faults, obstacles
 from kafkalab.engine.why.tracer import ONE_COMMIT_MS, Tracer
+from kafkalab.engine.why.zookeeper import succession
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.error_rules import advice_of, reason_of
@@ -116,6 +118,17 @@ def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float
                     *absences(history, node.node_id, until_ms, until_ms), *link_faults(history, node.node_id, None, until_ms, until_ms)
                 )
             return tr("The leader of the quorum")
+        case LinkKind.ENSEMBLE if link == Link.controller():
+            _trace_controller(cluster, tracer, at_ms, until_ms)
+            return tr("The controller")
+        case LinkKind.ENSEMBLE:
+            is_lost = next((band.is_gap for band in reversed(cluster.failover.ensemble) if band.start_ms <= at_ms), False)
+            servers = [node.node_id for node in cluster.zookeepers]
+            for node_id in servers if is_lost else ():
+                tracer.trace(*obstacles(history, node_id, servers, until_ms, until_ms))
+            if not is_lost:
+                tracer.trace(history.latest(zk.EnsembleLeaderElected, at_ms + ONE_COMMIT_MS))
+            return tr("The leader of the ensemble")
         case _:
             node_id, peers = link.node_id, [link.other_id] if link.kind is LinkKind.LINK else None
             tracer.trace(*absences(history, node_id, until_ms, until_ms), *link_faults(history, node_id, peers, until_ms, until_ms))
@@ -123,6 +136,17 @@ def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float
             if fenced is not None and not history.find(ev.BrokerUnfenced, fenced.at_ms, at_ms, lambda one: one.broker_id == node_id):
                 tracer.trace(fenced)
             return cluster.name_of(link)
+
+
+def _trace_controller(cluster: ClusterModel, tracer: Tracer, at_ms: float, until_ms: float) -> None:
+    bands = [band for band in cluster.failover.controller if band.start_ms <= at_ms]
+    if bands and not bands[-1].is_gap:
+        steps = succession(cluster.events, bands[-1].epoch - 1)
+        tracer.trace(steps.pushed or steps.read or steps.won)
+    elif len(bands) > 1:
+        steps = succession(cluster.events, bands[-2].epoch)
+        if not tracer.trace(steps.vacant or steps.ended):
+            tracer.silence(bands[-2].leader, None, bands[-1].start_ms, until_ms)
 
 
 def _trace_error(cluster: ClusterModel, tracer: Tracer, question: ErrorOf) -> str:

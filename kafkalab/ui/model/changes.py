@@ -12,8 +12,9 @@ class Part(StrEnum):
     """A part of the model that views watch."""
 
     NODES = "nodes"  # a node came, or its state or address changed
-    QUORUM = "quorum"  # a vote, or a member's raft state, epoch or leader
-    QUORUM_OFFSETS = "quorum_offsets"  # high watermarks and log ends of the members only
+    QUORUM = "quorum"  # a vote, or a member's state, epoch or leader; of ZooKeeper also its sessions and the controller
+    QUORUM_OFFSETS = "quorum_offsets"  # high watermarks and log ends of the members only; zxids and the time left of sessions
+    ZNODES = "znodes"  # znodes or their watches
     TOPICS = "topics"  # a topic came, went or changed its settings
     PARTITIONS = "partitions"  # leaders, ISR, roles of replicas
     REPLICAS = "replicas"  # offsets and sizes of replicas only

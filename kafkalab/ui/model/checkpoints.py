@@ -25,6 +25,7 @@ import cramjam
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.levels import SegmentsKey
+from kafkalab.engine.telemetry.zookeeper import ZnodeKey
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.columns import ColumnReader, ColumnWriter, Plan, never_changes
 from kafkalab.ui.model.entities import Partition
@@ -34,7 +35,7 @@ from kafkalab.ui.model.trails import TrailColumns
 REFERENCE_BYTES: Final = 8
 VALUES_PER_STEP: Final = 400
 """So many tuples, such as lists of segments, are packed in about a millisecond."""
-_PER_PARTITION: Final = (TopicPartition, SegmentsKey)
+_PER_PARTITION: Final = (TopicPartition, SegmentsKey, ZnodeKey)
 """A dict or set with such keys goes into columns."""
 NAMES_MAX: Final = 50
 """So does a longer list of names, such as those of the partitions in one row of the timeline."""

@@ -21,12 +21,14 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.clients import Clients, count_words
+from kafkalab.ui.model.ensemble import Ensemble, SessionSign
+from kafkalab.ui.model.ensemble_tracker import EnsembleTracker
 from kafkalab.ui.model.entities import Node, Partition, Quorum, Topic, Transaction
 from kafkalab.ui.model.failover import FailoverHistory
 from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
 from kafkalab.ui.model.feed import LevelsByKind, by_kind, merge
 from kafkalab.ui.model.groups import Groups
-from kafkalab.ui.model.health import Health, blame_machine, judge, voters_of
+from kafkalab.ui.model.health import Health, blame_machine, judge, judge_zookeeper, voters_of
 from kafkalab.ui.model.ledger import LedgerBook
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.nodes import Nodes
@@ -37,7 +39,7 @@ from kafkalab.ui.model.progress import note_obstacles
 from kafkalab.ui.model.quorum import QuorumTracker
 from kafkalab.ui.model.rates import TimeSeries, is_sample_due
 from kafkalab.ui.model.replicas import ReplicaReports
-from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, HealthLevel, NodeState, ReplicaRole, Sign, Tone
+from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, NODE_SIGNS, HealthLevel, NodeState, ReplicaRole, Sign, Tone
 from kafkalab.ui.model.timeline.faults import FaultNarrator
 from kafkalab.ui.model.timeline.groups import GroupNarrator
 from kafkalab.ui.model.timeline.handshakes import HandshakeNarrator
@@ -48,6 +50,7 @@ from kafkalab.ui.model.timeline.partitions import PartitionNarrator
 from kafkalab.ui.model.timeline.rows import TimelineRow, TimelineRows
 from kafkalab.ui.model.timeline.transactions import TransactionNarrator
 from kafkalab.ui.model.timeline.voice import WindowVoice
+from kafkalab.ui.model.timeline.zookeeper import EnsembleNarrator
 from kafkalab.ui.model.transactions import Transactions
 from kafkalab.ui.model.trouble import Costs, awaited, below_min_isr, could_lead, unaware_leaders, unreached
 
@@ -64,6 +67,7 @@ class ClusterModel:
     def __init__(self) -> None:
         self.now_ms = 0.0  # of the last ``apply``
         self.quorum: Final = Quorum()
+        self.ensemble: Final = Ensemble()
         self.failover: Final = FailoverHistory()
         self.faults: Final = Faults()
         self.events: Final = EventHistory()
@@ -88,8 +92,9 @@ class ClusterModel:
         self.group_tracker: Final = self._groups  # also has each group's rebalances
         self._transactions = Transactions()
         self._outages = Outages()
-        self._nodes = Nodes(self.quorum, self._node_changed)
+        self._nodes = Nodes(self.quorum, self.ensemble, self._node_changed)
         self._quorum_tracker = QuorumTracker(self.quorum, self._nodes, self.faults, self.failover)
+        self._ensemble_tracker = EnsembleTracker(self.ensemble, self._nodes, self.faults, self.failover)
         self._partitions = Partitions(self._nodes, self.faults, self.failover, self._outages, self._groups, self._transactions)
         self._replicas = ReplicaReports(self._partitions, self._nodes, self._transactions)
         # The collections that the parts own: they are never replaced.
@@ -119,6 +124,7 @@ class ClusterModel:
             (
                 self._nodes.event_handlers,
                 self._quorum_tracker.event_handlers,
+                self._ensemble_tracker.event_handlers,
                 self._partitions.event_handlers,
                 {
                     ev.QuorumLeaderElected: self._quorum_leader_elected,
@@ -139,6 +145,7 @@ class ClusterModel:
             **TransactionNarrator(self._timeline).event_writers,
             **LedgerNarrator(self._timeline).event_writers,
             **HandshakeNarrator(self._timeline).event_writers,
+            **EnsembleNarrator(self._timeline).event_writers,
             **fault_narrator.event_writers,
             FailureNoted: self._write_failure,
             ScenarioStepped: self._write_step,
@@ -167,6 +174,31 @@ class ClusterModel:
         return [node for _, node in sorted(self.nodes.items()) if node.is_controller]
 
     @property
+    def zookeepers(self) -> list[Node]:
+        """The ensemble's servers by id."""
+        return [node for _, node in sorted(self.nodes.items()) if node.is_zookeeper]
+
+    @property
+    def has_ensemble(self) -> bool:
+        """Whether the cluster has ZooKeeper servers."""
+        return any(node.is_zookeeper for node in self.nodes.values())
+
+    @property
+    def has_quorum(self) -> bool:
+        """Whether the cluster has a KRaft quorum, with a leader or not. During a migration it has an ensemble too."""
+        return not self.has_ensemble or bool(self.controllers)
+
+    @property
+    def is_zookeeper_mode(self) -> bool:
+        """Whether the controller is one of the brokers. During a migration that ends before the ensemble does."""
+        return self._ensemble_tracker.is_in_charge
+
+    @property
+    def controller_id(self) -> int:
+        """The active controller of either mode, -1: none."""
+        return self.ensemble.controller_id if self.is_zookeeper_mode else self.quorum.leader_id
+
+    @property
     def sorted_topics(self) -> list[Topic]:
         """The topics in order of creation, internal ones last."""
         return sorted(self.topics.values(), key=lambda topic: (topic.internal, topic.order, topic.name))
@@ -190,6 +222,19 @@ class ClusterModel:
     def client_words(self) -> str:
         """How many clients are connected: ``7``, or ``7 or 8`` where they cannot be told apart."""
         return count_words(*self._clients.count)
+
+    def role_of_server(self, node: Node) -> tuple[str, Tone]:
+        """The role of a ZooKeeper server, or why it has none."""
+        if node.state is NodeState.IN_SERVICE and node.node_id in self.ensemble.members:
+            return self.ensemble.role_of(node.node_id)
+        sign = NODE_SIGNS[node.state]
+        return f"{sign.glyph} {sign.word}", sign.tone
+
+    def session_sign_of(self, node: Node, now_ms: float) -> SessionSign | None:
+        """The state of a broker's ZooKeeper session; None if it has none and needs none, or has not come to open one."""
+        session = self.ensemble.session_of(node.node_id)
+        is_missed = node.state is not NodeState.STARTING and (node.node_id in self.ensemble.beliefs or self.is_zookeeper_mode)
+        return self.ensemble.session_sign(session, now_ms) if node.is_broker and (session is not None or is_missed) else None
 
     def connections_of(self, node_id: int) -> int:
         """How many connections that a node accepted are open."""
@@ -218,6 +263,8 @@ class ClusterModel:
                 return link.node_id in self.nodes
             case LinkKind.LINK:
                 return link.node_id in self.nodes and (link.other_id < 0 or link.other_id in self.nodes)
+            case LinkKind.ENSEMBLE:
+                return self.has_ensemble
             case LinkKind.TOPIC:
                 return link.name in self.topics
             case LinkKind.PARTITION | LinkKind.REPLICA:
@@ -297,9 +344,11 @@ class ClusterModel:
 
     # --- feeding -------------------------------------------------------------------------------
 
-    def expect_node(self, node_id: int, *, is_broker: bool, is_controller: bool, address: str = "") -> None:
+    def expect_node(self, node_id: int, *, is_broker: bool, is_controller: bool, is_zookeeper: bool = False, address: str = "") -> None:
         """Show a node as starting before anything is heard of it."""
-        self._nodes.expect(node_id, is_broker=is_broker, is_controller=is_controller, address=address, now_ms=self.now_ms)
+        self._nodes.expect(
+            node_id, is_broker=is_broker, is_controller=is_controller, is_zookeeper=is_zookeeper, address=address, now_ms=self.now_ms
+        )
 
     def forget_timeline(self) -> None:
         """Remove the timeline's rows. The next :meth:`apply` reports that."""
@@ -323,6 +372,8 @@ class ClusterModel:
             self._apply_event(event, change)
         if levels:
             self._apply_levels(levels, change)
+        if (self.ensemble.epoch or self.ensemble.beliefs) and change.touches(Part.NODES, Part.QUORUM):
+            self._follow_modes(change)
         if dropped != self.dropped:
             self.dropped = dropped
             change.parts.add(Part.DROPPED)
@@ -341,7 +392,7 @@ class ClusterModel:
         if change.touches(Part.NODES, Part.QUORUM, Part.PARTITIONS, Part.TOPICS, Part.FAILOVER, Part.FAULTS):
             health, notice = self.health, self.notice
             self._judge()
-            note_obstacles(self.nodes.values(), self.health.level, self.quorum, self.faults, change)
+            note_obstacles(self.nodes.values(), self.health.level, self.controller_id, self.ensemble, self.faults, change)
             if self.health != health:
                 change.parts.add(Part.HEALTH)
             if self.notice != notice:
@@ -364,6 +415,7 @@ class ClusterModel:
         for _, links in kinds.get("links", ()):
             self._set_links(() if links is None else links.links, change)
         self._quorum_tracker.apply_levels(kinds, now_ms, change)
+        self._ensemble_tracker.apply_levels(kinds, now_ms, change)
         self._partitions.apply_levels(kinds, now_ms, change)
         self._replicas.apply_levels(kinds, now_ms, change)
         for key, group in kinds.get("group", ()):
@@ -410,6 +462,15 @@ class ClusterModel:
             self._partitions.lose_leadership(node_id, at_ms, change)
         if node.is_controller and (is_away or old_state is NodeState.PAUSED):
             self._quorum_tracker.controller_changed(node, at_ms, change)
+        if is_away or old_state is NodeState.PAUSED:
+            self._ensemble_tracker.node_changed(node, at_ms, change)
+
+    def _follow_modes(self, change: ChangeSet) -> None:
+        """In a cluster that has or had an ensemble, follow the nodes that a migration adds and removes."""
+        self._ensemble_tracker.refresh(self.now_ms, change)
+        self._ensemble_tracker.confirm_registrations(self.now_ms, change)
+        if self.quorum.epoch and not self.controllers:
+            self._quorum_tracker.disband(self.now_ms)
 
     def _quorum_leader_elected(self, event: ev.QuorumLeaderElected, change: ChangeSet) -> None:
         self._node_narrator.quorum_leader_elected(event, self._quorum_tracker.leader_elected(event, change))
@@ -454,7 +515,8 @@ class ClusterModel:
         for a, b in before ^ {(cut.a, cut.b) for cut in self.faults.cuts}:
             self._partitions.refresh_shared(a, b, self.now_ms, change)
         at_ms, self._links_changed_at_ms = self._links_changed_at_ms, -1.0
-        self._quorum_tracker.refresh(self.now_ms if at_ms < 0 else at_ms, change)
+        for tracker in (self._quorum_tracker, self._ensemble_tracker):
+            tracker.refresh(self.now_ms if at_ms < 0 else at_ms, change)
 
     # --- time ----------------------------------------------------------------------------------
 
@@ -488,11 +550,12 @@ class ClusterModel:
             unaware=unaware_leaders(self.topics, self.leaderless),
             stale_leads={node_id: count for node_id in hosted if (count := self.stale_leads(node_id))},
         )
-        voters = voters_of(ordered, self.quorum)
+        ensemble = self.ensemble if self.is_zookeeper_mode else None
+        voters = [] if ensemble else voters_of(ordered, self.quorum)
         self.health = judge(
             ordered,
-            quorum_leader=self.quorum.leader_id,
-            had_quorum=self._quorum_tracker.had_leader,
+            quorum_leader=-1 if ensemble and ensemble.leader_id < 0 else self.controller_id,
+            had_quorum=self._quorum_tracker.had_leader or self._ensemble_tracker.had_controller,
             is_majority_away=0 < len(voters) <= 2 * sum(self._nodes.is_away(node.node_id) for node in voters),
             under_replicated=self.under_replicated,
             leaderless=self.leaderless,
@@ -502,8 +565,12 @@ class ClusterModel:
             cuts=len(self.faults.cuts),
             unaware=costs.unaware.total(),
         )
+        if ensemble:
+            self.health = judge_zookeeper(self.health, ordered, ensemble)
         is_broken = bool(self.faults.cuts) or any(self._nodes.is_away(node.node_id) for node in ordered)
         if self._nodes.are_starved and not is_broken:
-            self.health, self.notice = blame_machine(self.health), starvation_notice(self.health, costs)
+            self.health, self.notice = blame_machine(self.health), starvation_notice(self.health, costs, has_quorum=not ensemble)
         else:
-            self.notice = compose_notice(ordered, self.health, self._outages.by_broker, self.faults, costs, self.quorum, self.node_name)
+            self.notice = compose_notice(
+                ordered, self.health, self._outages.by_broker, self.faults, costs, self.quorum, self.node_name, ensemble
+            )

@@ -54,7 +54,8 @@ def differences(before: ClusterModel, after: ClusterModel, *, with_internal: boo
 def _facts(cluster: ClusterModel, with_internal: bool) -> Facts:
     for _, node in sorted(cluster.nodes.items()):
         yield ComparedFact(node.name, tr("state"), node.link), NODE_SIGNS[node.state].word
-    yield ComparedFact(tr("quorum"), tr("leader"), Link.quorum()), _leader(cluster.quorum.leader_id, cluster.quorum.epoch)
+    for office in cluster.failover.offices(cluster.now_ms):
+        yield ComparedFact(office.name, tr("leader"), office.link), _leader(office.bands[-1].leader, office.bands[-1].epoch)
     for (kind, resource, name), setting in cluster.settings.items():
         value = tr("default") if setting.value is None else tr("hidden") if setting.is_sensitive else setting.value
         is_topic = kind == "topic"

@@ -41,11 +41,12 @@ from kafkalab.ui.theme.formats import format_lag_time, format_offset
 
 @dataclass(slots=True)
 class Node:
-    """A broker, a controller, or both."""
+    """A broker, a controller, both, or a ZooKeeper server."""
 
     node_id: int
     is_broker: bool = False
-    is_controller: bool = False
+    is_controller: bool = False  # of KRaft
+    is_zookeeper: bool = False
     state: NodeState = NodeState.STARTING
     since_ms: float = 0.0  # wall clock of the last change of state
     cause: str = ""  # of the last change, as the engine reported it
@@ -75,10 +76,17 @@ class Node:
 
     @property
     def name(self) -> str:
-        """ "broker 2", "controller 102", or "node 1" if it is both."""
+        """ "broker 2", "controller 102", "node 1" if it is both, or "ZooKeeper 201"."""
+        if self.is_zookeeper:
+            return tr("ZooKeeper {id}").format(id=self.node_id)
         if self.is_broker and self.is_controller:
             return tr("node {id}").format(id=self.node_id)
         return (tr("controller {id}") if self.is_controller else tr("broker {id}")).format(id=self.node_id)
+
+    @property
+    def title(self) -> str:
+        """Its name at the beginning of a sentence."""
+        return self.name[:1].upper() + self.name[1:]
 
     @property
     def meters(self) -> tuple[RateMeter, ...]:

@@ -9,10 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.ui.language import tr, trn
+from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import format_ms
@@ -70,6 +70,20 @@ class Mark:
     link: Link
 
 
+class OfficeRow(NamedTuple):
+    """The leaders of the quorum or of the ensemble, or the controllers among the brokers."""
+
+    name: str
+    what: str  # that is led
+    holder: str  # the English template of a leader's name
+    link: Link
+    bands: list[Band]
+
+    def holder_name(self, node_id: int) -> str:
+        """``broker 2``."""
+        return tr(self.holder).format(id=node_id)
+
+
 class FailoverHistory:
     """Bands, waits and marks, fed in the order of events."""
 
@@ -77,6 +91,8 @@ class FailoverHistory:
         self.bands: dict[TopicPartition, list[Band]] = {}
         self.waits: dict[TopicPartition, list[Wait]] = {}
         self.quorum: list[Band] = []
+        self.ensemble: list[Band] = []
+        self.controller: list[Band] = []  # the brokers that were the controller in ZooKeeper mode
         self.marks: list[Mark] = []
         self._changed = False
         self._fencing: Mark | None = None
@@ -139,6 +155,25 @@ class FailoverHistory:
         self._changed = True
         return _extend(self.quorum, leader, epoch, at_ms)
 
+    def lead_row(self, row: list[Band], leader: int | None, epoch: int, at_ms: float) -> None:
+        """Set the leader in the row of an office, which begins with its first leader. None: a migration has done away with the office."""
+        is_open = bool(row) and row[-1].end_ms < 0
+        if leader is None and is_open:
+            row[-1].end_ms = max(at_ms, row[-1].start_ms)
+            self._changed = True
+        elif leader is not None and ((row[-1].leader, row[-1].epoch) != (leader, epoch) if is_open else leader >= 0):
+            _extend(row, leader, epoch, at_ms)
+            self._changed = True
+
+    def offices(self, since_ms: float = 0.0) -> list[OfficeRow]:
+        """The rows above those of the partitions, as far as they reach beyond a time."""
+        rows = (
+            OfficeRow("ZooKeeper", tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
+            OfficeRow(tr("controller"), tr("the cluster"), translatable("broker {id}"), Link.controller(), self.controller),
+            OfficeRow(tr("quorum"), tr("the quorum"), translatable("controller {id}"), Link.quorum(), self.quorum),
+        )
+        return [row for row in rows if row.bands and not 0 <= row.bands[-1].end_ms < since_ms]
+
     def longest_gap(
         self, since_ms: float, now_ms: float, among: Iterable[TopicPartition] | None = None
     ) -> tuple[float, TopicPartition | None]:
@@ -161,8 +196,9 @@ class FailoverHistory:
         return max((wait.until(now_ms) - wait.start_ms for wait in waits), default=0.0)
 
     def longest_quorum_gap(self, since_ms: float, now_ms: float) -> float:
-        """The longest gap of the quorum that touches the span; 0 without one."""
-        gaps = (band for band in self.quorum if band.is_gap and band.start_ms <= now_ms and not 0 <= band.end_ms < since_ms)
+        """The longest time without an active controller that touches the span; 0 without one."""
+        bands = (*self.quorum, *self.controller)
+        gaps = (band for band in bands if band.is_gap and band.start_ms <= now_ms and not 0 <= band.end_ms < since_ms)
         return max((band.length_ms(now_ms) for band in gaps), default=0.0)
 
     # --- marks ---------------------------------------------------------------------------------
@@ -218,7 +254,7 @@ class FailoverHistory:
 
 
 def _extend(row: list[Band], leader: int, epoch: int, at_ms: float) -> float:
-    if not row:
+    if not row or row[-1].end_ms >= 0:
         row.append(Band(leader, epoch, at_ms))
         return -1.0
     last = row[-1]

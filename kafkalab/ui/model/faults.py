@@ -109,6 +109,7 @@ def party_name(party: int, name_of: NameOf) -> str:
 def party_list(parties: Sequence[int], name_of: NameOf) -> str:
     """ "controllers 101, 103 and brokers 1, 2": parties of one kind share their noun."""
     plurals = {tr("broker {id}"): tr("brokers {ids}"), tr("controller {id}"): tr("controllers {ids}"), tr("node {id}"): tr("nodes {ids}")}
+    plurals[tr("ZooKeeper {id}")] = tr("ZooKeeper {ids}")
     kinds: dict[str, list[int]] = {}
     for party in dict.fromkeys(parties):
         name = party_name(party, name_of)

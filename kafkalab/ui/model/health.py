@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.ensemble import Ensemble
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.progress import logs_under_way, logs_words
@@ -88,6 +89,18 @@ def judge(
     if cuts:
         return Health(HealthLevel.DEGRADED, trn("Degraded · {n} link cut", "Degraded · {n} links cut", cuts), Link.cluster(), **counts)
     return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
+
+
+def judge_zookeeper(health: Health, nodes: Sequence[Node], ensemble: Ensemble) -> Health:
+    """The same verdict in the terms of ZooKeeper mode, where the ensemble and the controller can each be lost alone."""
+    if health.level is HealthLevel.NO_QUORUM:
+        if ensemble.leader_id < 0:
+            return replace(health, text=tr("No ZooKeeper quorum"), link=Link.ensemble())
+        return replace(health, level=HealthLevel.NO_CONTROLLER, text=tr("No controller"), link=Link.controller())
+    for node in nodes if health.level is HealthLevel.DEGRADED else ():
+        if node.state is NodeState.FENCED and ensemble.session_of(node.node_id) is None:
+            return replace(health, text=tr("Degraded · {node} has no session").format(node=node.name), link=node.link)
+    return health
 
 
 def voters_of(nodes: Sequence[Node], quorum: Quorum) -> list[Node]:

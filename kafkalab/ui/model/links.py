@@ -20,6 +20,7 @@ class LinkKind(StrEnum):
     CLUSTER = "cluster"
     NODE = "node"
     QUORUM = "quorum"
+    ENSEMBLE = "ensemble"
     TOPIC = "topic"
     PARTITION = "partition"
     REPLICA = "replica"
@@ -39,6 +40,7 @@ _NAMES: Final = {
     LinkKind.FINDING: "{name}",
     LinkKind.CLUSTER: translatable("cluster"),
     LinkKind.QUORUM: translatable("quorum"),
+    LinkKind.ENSEMBLE: "ZooKeeper",
     LinkKind.FAILOVER: translatable("failover"),
     LinkKind.NODE: translatable("node {id}"),
     LinkKind.REPLICA: translatable("{name}-{partition} on broker {id}"),
@@ -73,13 +75,23 @@ class Link:
 
     @classmethod
     def node(cls, node_id: int) -> Link:
-        """A broker or controller."""
+        """A broker, a controller or a ZooKeeper server."""
         return cls(LinkKind.NODE, node_id=node_id)
 
     @classmethod
     def quorum(cls) -> Link:
         """The controller quorum as a whole."""
         return cls(LinkKind.QUORUM)
+
+    @classmethod
+    def ensemble(cls) -> Link:
+        """The ZooKeeper ensemble as a whole."""
+        return cls(LinkKind.ENSEMBLE)
+
+    @classmethod
+    def controller(cls) -> Link:
+        """The office of the controller in ZooKeeper mode, whichever broker holds it."""
+        return cls(LinkKind.ENSEMBLE, name="controller")
 
     @classmethod
     def topic(cls, topic: str) -> Link:

@@ -10,12 +10,14 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.membership import NodeRemoved, NodeSighted
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.ensemble import Ensemble
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.feed import EventHandlers, LevelsByKind
 from kafkalab.ui.model.states import DOWN_STATES, NodeState
@@ -33,10 +35,11 @@ StateChanged = Callable[[Node, NodeState, float, ChangeSet], None]
 class Nodes:
     """All nodes by id."""
 
-    def __init__(self, quorum: Quorum, state_changed: StateChanged) -> None:
+    def __init__(self, quorum: Quorum, ensemble: Ensemble, state_changed: StateChanged) -> None:
         self.by_id: dict[int, Node] = {}
         self.are_starved = False  # other programs leave the nodes too little processor time
         self._quorum = quorum
+        self._ensemble = ensemble
         self._state_changed = state_changed
         self._away: dict[int, NodeState] = {}  # nodes without a process or with a paused one, and how they went
         self._earlier_epochs: dict[int, int] = {}  # brokers that have not registered since they went down or started
@@ -86,13 +89,13 @@ class Nodes:
 
     # --- before anything is heard of a node --------------------------------------------------------
 
-    def expect(self, node_id: int, *, is_broker: bool, is_controller: bool, address: str, now_ms: float) -> None:
+    def expect(self, node_id: int, *, is_broker: bool, is_controller: bool, is_zookeeper: bool, address: str, now_ms: float) -> None:
         """Add a node that is about to start."""
         node = self.by_id.get(node_id)
         if node is None:
             node = self.by_id[node_id] = Node(node_id, since_ms=now_ms)
         node.is_broker, node.is_controller = node.is_broker or is_broker, node.is_controller or is_controller
-        node.address = node.address or address
+        node.is_zookeeper, node.address = node.is_zookeeper or is_zookeeper, node.address or address
         if is_broker and node.broker_epoch < 0:
             self._earlier_epochs[node_id] = EPOCH_UNKNOWN
 
@@ -132,7 +135,8 @@ class Nodes:
                 # A broker registers as fenced: it is still starting until it is unfenced for the first time.
                 return NodeState.STARTING if node.state is NodeState.STARTING else NodeState.FENCED
             return NodeState.STOPPING if node.cause == _SHUTTING_DOWN else NodeState.IN_SERVICE
-        return NodeState.IN_SERVICE if node.node_id in self._quorum.members else NodeState.STARTING
+        members = self._ensemble.members if node.is_zookeeper else self._quorum.members
+        return NodeState.IN_SERVICE if node.node_id in members else NodeState.STARTING
 
     # --- processes, as the cluster host reports them -------------------------------------------------
 
@@ -140,6 +144,8 @@ class Nodes:
         node = self.get_or_add(event.node_id, event.at_ms, change)
         node.is_broker = node.is_broker or "broker" in event.role
         node.is_controller = node.is_controller or "controller" in event.role
+        node.is_zookeeper = event.role == ZOOKEEPER
+        self._removed.discard(event.node_id)
         node.address, node.pid, node.cause = event.address, event.pid, ""
         self._away.pop(event.node_id, None)
         change.touch_node(event.node_id)
@@ -222,6 +228,12 @@ class Nodes:
         node = self.get_or_add(event.broker_id, event.at_ms, change)
         node.is_broker, node.fenced = True, False
         self.refresh(node, event.at_ms, change)
+
+    def confirm_registration(self, broker_id: int, broker_epoch: int, at_ms: float, change: ChangeSet) -> None:
+        """The registration with this epoch is that of a broker's present process."""
+        if self._earlier_epochs.get(broker_id) == broker_epoch:
+            del self._earlier_epochs[broker_id]
+            self.refresh(self.by_id[broker_id], at_ms, change)
 
     def _set_broker_epoch(self, node: Node, broker_epoch: int) -> None:
         node.broker_epoch = broker_epoch

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.ensemble import CONTROLLER_PATH, Ensemble
 from kafkalab.ui.model.entities import Node, Quorum
 from kafkalab.ui.model.faults import CLIENTS, Faults, NameOf, TroubledLink, party_list
 from kafkalab.ui.model.health import Health, voters_of
@@ -51,26 +52,45 @@ class Notice:
 
 
 def compose_notice(
-    nodes: Sequence[Node], health: Health, outages: Mapping[int, Outage], faults: Faults, costs: Costs, quorum: Quorum, name_of: NameOf
+    nodes: Sequence[Node],
+    health: Health,
+    outages: Mapping[int, Outage],
+    faults: Faults,
+    costs: Costs,
+    quorum: Quorum,
+    name_of: NameOf,
+    ensemble: Ensemble | None = None,
 ) -> Notice | None:
-    """The notice, None while all is well."""
+    """The notice, None while all is well.
+
+    :param ensemble: given in ZooKeeper mode.
+    """
     if health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         return None
     out = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
     cuts = faults.cuts
+    if ensemble is not None and health.level in (HealthLevel.NO_QUORUM, HealthLevel.NO_CONTROLLER):
+        said = _without_controller(nodes, out, health, costs, ensemble)
+        needed_first = sorted(out, key=lambda node: node.is_zookeeper == (ensemble.leader_id >= 0))
+        actions = _actions(needed_first, cuts, health.link)
+        return Notice(f"{_cut_words(cuts, name_of)} {said}" if cuts else said, actions, Tone.ERROR)
     if health.level is HealthLevel.NO_QUORUM:
         # Without a quorum no broker that comes back is unfenced: controllers come first.
         controllers_first = sorted(out, key=lambda node: not node.is_controller)
         if quorum.leader_id < 0:
-            said = _without_quorum(nodes, health, costs)
+            said = (
+                f"{tr('No controller leads the quorum.')} {_what_still_works(health, costs)}"
+                if _has_running_broker(nodes)
+                else tr("No controller leads the quorum and no broker is up: nothing can be read or written.")
+            )
         else:
             said = " ".join(filter(None, (_state_words(out), _majority_words(nodes, out, quorum), _worst(health, costs))))
         if starting := [node for node in nodes if _is_starting(node)]:
             said += " " + tr("{names} cannot finish starting without an active controller.").format(names=_names(starting))
-        return Notice(f"{_cut_words(cuts, name_of)} {said}" if cuts else said, _actions(controllers_first, cuts), Tone.ERROR)
+        return Notice(f"{_cut_words(cuts, name_of)} {said}" if cuts else said, _actions(controllers_first, cuts, health.link), Tone.ERROR)
     # The broker that could lead most of the leaderless partitions comes first.
     helpful = sorted(out, key=lambda node: -costs.could_lead.get(node.node_id, 0))
-    actions = _actions(helpful, cuts)
+    actions = _actions(helpful, cuts, Link.quorum() if ensemble is None else Link.controller())
     brokers = [node for node in out if node.is_broker]
     if brokers:
         return _without_brokers(nodes, brokers, health, outages, cuts, costs, actions)
@@ -78,7 +98,10 @@ def compose_notice(
     if out:
         return Notice(" ".join(filter(None, (_state_words(out), _majority_words(nodes, out, quorum), cost))), actions)
     if cuts:
-        return Notice(f"{_cut_words(cuts, name_of)} {cost or _nothing_worse(cuts, quorum, name_of)}", actions)
+        return Notice(
+            f"{_cut_words(cuts, name_of)} {cost or _session_warning(nodes, faults, ensemble) or _nothing_worse(cuts, quorum, name_of)}",
+            actions,
+        )
     coming = [_starting_words(node) for node in nodes if _is_starting(node)]
     return Notice(
         " ".join((*coming[:1], cost)),
@@ -86,9 +109,9 @@ def compose_notice(
     )
 
 
-def starvation_notice(health: Health, costs: Costs) -> Notice:
+def starvation_notice(health: Health, costs: Costs, *, has_quorum: bool = True) -> Notice:
     """The notice while the machine starves the nodes. Fenced brokers and lost elections are symptoms then, so no node is named."""
-    if health.level is HealthLevel.NO_QUORUM:
+    if health.level is HealthLevel.NO_QUORUM and has_quorum:
         cost = tr("The controllers do not get each other's answers in time and have no leader.")
     elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         cost = tr("Requests are slow, and healthy nodes may time out.")
@@ -99,6 +122,8 @@ def starvation_notice(health: Health, costs: Costs) -> Notice:
 
 def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
     """A leader that has lost its majority stays in office until it notices, some seconds later."""
+    if any(node.is_zookeeper for node in out):
+        return _ensemble_words(nodes, out)
     voters = {node.node_id for node in voters_of(nodes, quorum)}
     count = len(voters - {node.node_id for node in out})
     if 2 * count <= len(voters):
@@ -108,6 +133,50 @@ def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) 
     return trn(
         "{count} of {n} controller still form a quorum.", "{count} of {n} controllers still form a quorum.", len(voters), count=count
     )
+
+
+def _ensemble_words(nodes: Sequence[Node], out: Sequence[Node]) -> str:
+    total = sum(node.is_zookeeper for node in nodes)
+    count = total - sum(node.is_zookeeper for node in out)
+    if 2 * count > total:
+        return tr("{count} of {total} ZooKeeper servers still form a quorum.").format(count=count, total=total)
+    return tr("ZooKeeper needs {needed} of its {total} servers.").format(needed=total // 2 + 1, total=total) if total > 1 else ""
+
+
+def _without_controller(nodes: Sequence[Node], out: Sequence[Node], health: Health, costs: Costs, ensemble: Ensemble) -> str:
+    """In ZooKeeper mode the ensemble has no leader, or no broker is the controller."""
+    seat = ensemble.znode(CONTROLLER_PATH)
+    servers = [node for node in out if node.is_zookeeper]
+    if ensemble.leader_id < 0:
+        is_minority = 2 * len(servers) >= sum(node.is_zookeeper for node in nodes)
+        lost = [_state_words(servers) if servers else "", _ensemble_words(nodes, out) if is_minority else tr("ZooKeeper has no leader.")]
+    elif holder := [node for node in nodes if node.node_id == ensemble.holder_id]:
+        held = tr("Broker {id} holds /controller until its session expires.").format(id=ensemble.holder_id)
+        lost = [_state_words(holder) if holder[0] in out else "", held]
+    elif seat is not None and (not seat.owner or seat.owner in ensemble.sessions):
+        lost = [tr("No broker can become the controller while /controller exists.")]
+    else:
+        lost = [tr("No broker is the controller.")]
+    rest = _what_still_works(health, costs) if _has_running_broker(nodes) else tr("No broker is up: nothing can be read or written.")
+    return " ".join(filter(None, (*lost, rest)))
+
+
+def _session_warning(nodes: Sequence[Node], faults: Faults, ensemble: Ensemble | None) -> str:
+    """A broker that reaches no ZooKeeper server is in service only for as long as its session lasts."""
+    servers = [node.node_id for node in nodes if node.is_zookeeper and not node.is_down]
+    alone = [node for node in nodes if node.is_broker and len(faults.cut_off_from(node.node_id, servers)) == len(servers)]
+    if ensemble is None or not alone:
+        return ""
+    return trn(
+        "{nodes} will be fenced when its session expires.",
+        "{nodes} will be fenced when their sessions expire.",
+        len(alone),
+        nodes=_names(alone),
+    )
+
+
+def _has_running_broker(nodes: Sequence[Node]) -> bool:
+    return any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED and not _is_starting(node) for node in nodes)
 
 
 def _starting_words(node: Node) -> str:
@@ -259,37 +328,35 @@ def _stale_words(stale: Sequence[Node], health: Health) -> str:
     return f"{leaderless} {still}"
 
 
-def _without_quorum(nodes: Sequence[Node], health: Health, costs: Costs) -> str:
-    """What still works while no controller leads."""
-    lost = tr("No controller leads the quorum.")
-    if not any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED and not _is_starting(node) for node in nodes):
-        return tr("No controller leads the quorum and no broker is up: nothing can be read or written.")
+def _what_still_works(health: Health, costs: Costs) -> str:
+    """For a time without an active controller."""
     if health.leaderless:
         others = tr("acks=all writes to the others wait") if health.waiting else tr("the others are not affected")
-        return f"{lost} " + trn(
+        return trn(
             "{n} partition has no leader, and none can be elected; {others}.",
             "{n} partitions have no leader, and none can be elected; {others}.",
             health.leaderless,
             others=others,
         )
     if health.waiting:
-        return f"{lost} " + trn(
+        return trn(
             "acks=all writes to {n} partition wait: replicas that do not answer stay in the ISR until there is an active controller.",
             "acks=all writes to {n} partitions wait: replicas that do not answer stay in the ISR until there is an active controller.",
             health.waiting,
         )
-    worst = _worst(health, costs, include_under_replicated=False) or tr(
+    return _worst(health, costs, include_under_replicated=False) or tr(
         "Reads and writes continue, but no leader can be elected and no topic created."
     )
-    return f"{lost} {worst}"
 
 
 def _names(nodes: Sequence[Node]) -> str:
     if len(nodes) == 1:
-        return nodes[0].name.capitalize()
+        return nodes[0].title
     ids = and_list(node.node_id for node in nodes)
     if all(node.is_broker for node in nodes):
         return tr("Brokers {ids}").format(ids=ids)
+    if all(node.is_zookeeper for node in nodes):
+        return tr("ZooKeeper {ids}").format(ids=ids)
     return tr("Controllers {ids}").format(ids=ids) if all(node.is_controller for node in nodes) else tr("Nodes {ids}").format(ids=ids)
 
 
@@ -327,7 +394,7 @@ def _cut_words(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     return tr("{name} is cut off from {names}.").format(name=name, names=names)
 
 
-def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink]) -> tuple[NoticeAction, ...]:
+def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink], office: Link) -> tuple[NoticeAction, ...]:
     actions: list[NoticeAction] = []
     if cuts:
         actions.append(NoticeAction(tr("Heal all links"), "heal", Link.cluster()))
@@ -338,13 +405,11 @@ def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink]) -> tuple[NoticeA
         elif node.is_down:
             actions.append(NoticeAction(tr("Restart {node}").format(node=node.name), "restart", node.link))
     actions.append(NoticeAction(tr("Show the failover"), "show", Link.failover()))
-    actions.append(NoticeAction(tr("Why?"), "why", out[0].link if out else _culprit(cuts)))
+    actions.append(NoticeAction(tr("Why?"), "why", out[0].link if out else _culprit(cuts) if cuts else office))
     return tuple(actions)
 
 
 def _culprit(cuts: Sequence[TroubledLink]) -> Link:
-    """The party that all cuts have in common, else the first of them, else the quorum."""
-    if not cuts:
-        return Link.quorum()
+    """The party that all cuts have in common, else the first of them."""
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     return Link.node(min(common)) if common and len(cuts) > 1 else cuts[0].link

@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from kafkalab.engine.telemetry.levels import LogsLevel
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import ChangeSet
-from kafkalab.ui.model.entities import Node, Quorum
+from kafkalab.ui.model.ensemble import Ensemble
+from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.faults import Faults
 from kafkalab.ui.model.states import HealthLevel, NodeState
 from kafkalab.ui.theme.formats import format_count
@@ -29,14 +30,26 @@ def logs_under_way(nodes: Iterable[Node]) -> LogsLevel | None:
     return min(levels, key=lambda level: level.done / level.total, default=None)
 
 
-def note_obstacles(nodes: Iterable[Node], level: HealthLevel, quorum: Quorum, faults: Faults, change: ChangeSet) -> None:
+def note_obstacles(
+    nodes: Iterable[Node], level: HealthLevel, controller_id: int, ensemble: Ensemble, faults: Faults, change: ChangeSet
+) -> None:
     """Note on each starting broker why it cannot register with the active controller."""
     for node in nodes:
         obstacle = ""
         if node.is_broker and node.state is NodeState.STARTING:
+            belief, registration = ensemble.beliefs.get(node.node_id), ensemble.registration(node.node_id)
             if level is HealthLevel.NO_QUORUM:
                 obstacle = tr("waits for a quorum")
-            elif quorum.leader_id >= 0 and faults.is_cut(node.node_id, quorum.leader_id):
+            elif (
+                belief is not None
+                and not belief.is_connected
+                and ensemble.leader_id >= 0
+                and faults.cut_off_from(node.node_id, [*ensemble.members])
+            ):
+                obstacle = tr("cannot reach ZooKeeper")
+            elif belief is not None and registration is not None and belief.session_id not in (0, registration.owner):
+                obstacle = tr("waits for its old session to expire")
+            elif controller_id >= 0 and faults.is_cut(node.node_id, controller_id):
                 obstacle = tr("cannot reach the controller")
         if obstacle != node.obstacle:
             node.obstacle = obstacle

@@ -111,6 +111,13 @@ class QuorumTracker:
             self._quorum.members.pop(node.node_id, None)
         self.refresh(at_ms, change)
 
+    def disband(self, at_ms: float) -> None:
+        """The last controller was removed, as when a migration is rolled back. A later quorum counts its epochs anew."""
+        quorum = self._quorum
+        quorum.leader_id, quorum.epoch, self.had_leader = -1, 0, False
+        quorum.members.clear()
+        self._failover.lead_row(self._failover.quorum, None, 0, at_ms)
+
     def refresh(self, at_ms: float, change: ChangeSet) -> None:
         """Find the leader: the one that the members with the latest epoch know, if it runs and can still commit."""
         leader_id, epoch = -1, self._quorum.epoch

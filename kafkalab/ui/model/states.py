@@ -133,7 +133,8 @@ class HealthLevel(StrEnum):
     HEALTHY = "healthy"
     DEGRADED = "degraded"
     OFFLINE = "offline"
-    NO_QUORUM = "no_quorum"
+    NO_QUORUM = "no_quorum"  # of the controllers, or of ZooKeeper
+    NO_CONTROLLER = "no_controller"  # ZooKeeper works, but no broker is the controller
 
 
 HEALTH_SIGNS: Final[Mapping[HealthLevel, Sign]] = MappingProxyType(
@@ -143,5 +144,6 @@ HEALTH_SIGNS: Final[Mapping[HealthLevel, Sign]] = MappingProxyType(
         HealthLevel.DEGRADED: Sign("▲", translatable("Degraded"), Tone.WARN),
         HealthLevel.OFFLINE: Sign("✕", translatable("Offline"), Tone.ERROR),
         HealthLevel.NO_QUORUM: Sign("✕", translatable("No quorum"), Tone.ERROR),
+        HealthLevel.NO_CONTROLLER: Sign("✕", translatable("No controller"), Tone.ERROR),
     }
 )

@@ -167,12 +167,14 @@ class WindowContext(QObject):
         return None if (link := self.selection.link) is None else self.node_of(link)
 
     def node_of(self, link: Link) -> Node | None:
-        """The node for which a thing stands: of a replica its broker, of a partition or the quorum its leader."""
+        """The node for which a thing stands: of a replica its broker, of a partition, the quorum or the ensemble its leader."""
         cluster = self.cluster
         if link.kind is LinkKind.PARTITION and (partition := cluster.partition(link.name, link.partition)) is not None:
             return cluster.nodes.get(partition.leader)
         if link.kind is LinkKind.QUORUM:
             return cluster.nodes.get(cluster.quorum.leader_id)
+        if link.kind is LinkKind.ENSEMBLE:
+            return cluster.nodes.get(cluster.controller_id if link == Link.controller() else cluster.ensemble.leader_id)
         return cluster.nodes.get(link.node_id) if link.kind in (LinkKind.NODE, LinkKind.REPLICA) else None
 
     @property

@@ -106,7 +106,7 @@ class Navigation:
         for key, page in stage.pages.items():
             for tab, shown in stage.tabs[key].items():
                 title = f"{page.title} ▸ {shown.title}" if len(stage.tabs[key]) > 1 else page.title
-                add(Action(f"go.{key.lower()}.{tab}", title, partial(self._go, key, tab)))
+                add(Action(f"go.{key.lower()}.{tab}", title, partial(self._go, key, tab), is_offered=shown.is_offered))
 
     def _open_selected(self) -> None:
         if (link := self._context.selection.link) is not None:
@@ -122,7 +122,8 @@ class Navigation:
 
     def _step_tab(self, step: int) -> None:
         bar = self._context.stage.bar
-        bar.setCurrentIndex((bar.currentIndex() + step) % bar.count())
+        shown = [index for index in range(bar.count()) if bar.isTabVisible(index)]
+        bar.setCurrentIndex(shown[(shown.index(bar.currentIndex()) + step) % len(shown)])
 
     def _panes(self) -> list[QWidget]:
         docks, context, stage = self._docks, self._context, self._context.stage

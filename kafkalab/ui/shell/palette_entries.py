@@ -21,7 +21,7 @@ def _actions(context: WindowContext) -> Iterator[PaletteEntry]:
     registry = context.registry
     registry.refresh()
     for action in registry:
-        if action.in_palette:
+        if action.in_palette and action.is_offered():
             shown, keys = registry[action.id], registry.keys_of(action.id)
             reason, kind = "" if shown.isEnabled() else shown.toolTip(), tr(action.menu) or tr("action")
             yield PaletteEntry(without_mnemonic(shown.text()), kind, shown.trigger, keys, reason, action.menu == "Faults")

@@ -51,6 +51,7 @@ class Showing(QObject):
     def refresh(self) -> None:
         """Show the present state in the page's head. When the page's thing was deleted, go to the list of its kind."""
         context, page = self._context, self._context.stage.page
+        context.stage.follow_offers()
         was, subject = self._subject, page.subject
         # A client's page goes on to show a program that has left.
         if was is not None and was.kind is page.kind is not LinkKind.CLIENT and not context.cluster.exists(was):

@@ -79,6 +79,8 @@ class Tab(QWidget):
         self.order = order
         self.help_page = help_page
         self.why_not: Callable[[], str] = str
+        self.is_offered: Callable[[], bool] = lambda: True
+        """Whether this kind of cluster has the tab. The row of tabs leaves it out otherwise."""
         self.facts: Callable[[], QAbstractItemModel] | None = None
         """The content as a table, if it is painted."""
         self.is_about: LinkKind | None = None
@@ -208,7 +210,8 @@ class Stage(QWidget):
     def tab_of(self, page: str) -> Tab:
         """The tab of a page that was chosen last, or else its first."""
         tabs = self.tabs[page]
-        return tabs[self._chosen.get(page) or next(iter(tabs))]
+        chosen = tabs.get(self._chosen.get(page, ""))
+        return chosen if chosen is not None and chosen.is_offered() else next(iter(tabs.values()))
 
     def all_tabs(self) -> Iterator[Tab]:
         """The tabs of all pages."""
@@ -235,6 +238,7 @@ class Stage(QWidget):
                 for one in tabs.values():
                     self.bar.setTabData(self.bar.addTab(caption(one.title)), one.key)
             self.bar.setCurrentIndex(list(tabs).index(shown.key))
+        self.follow_offers()
         self.bar.setVisible(len(tabs) > 1)
         self._show_corner()
         if before is not None:
@@ -249,6 +253,15 @@ class Stage(QWidget):
             shown.show_content()
         shown.show()
         self.tab_changed.emit()
+
+    def follow_offers(self) -> None:
+        """Show the tabs that the cluster has now, and leave one that it no longer has."""
+        with QSignalBlocker(self.bar):
+            for index, tab in enumerate(self.tabs[self.current].values()):
+                if index < self.bar.count() and self.bar.isTabVisible(index) != tab.is_offered():
+                    self.bar.setTabVisible(index, tab.is_offered())
+        if self._shown is not None and self._shown is not self.tab:
+            self.show_page(self.current)
 
     def show_diagnosis(self, found: Diagnosis | None) -> None:
         """Show a diagnosis above the tabs, or none.

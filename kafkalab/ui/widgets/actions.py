@@ -41,6 +41,8 @@ class Action:
     tip: str | Callable[[], str] = ""
     why_not: Callable[[], str] = str
     """The reason why it cannot run now; empty if it can."""
+    is_offered: Callable[[], bool] = lambda: True
+    """Whether this kind of cluster has it. Menus and the palette leave it out otherwise."""
     label: Callable[[], str] | None = None
     """A text that replaces the title, such as one with the name of the selected node."""
     commands: Collection[str] = ()
@@ -117,6 +119,7 @@ class ActionRegistry(QObject):
             if action.label is not None:
                 shown.setText(caption(action.label()))
             reason = (in_past if in_past and action.needs_present else "") or self.restriction(action.id) or action.why_not()
+            shown.setVisible(action.is_offered())
             shown.setEnabled(not reason)
             shown.setToolTip(visible_lines(reason or _tip_of(action)))
         self.refreshed.emit()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.itemmodels.tables import Column, TableModel
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.cluster import ClusterModel
@@ -17,7 +16,7 @@ class BandRow(NamedTuple):
     """A leadership band of one row of the failover view."""
 
     row: str
-    partition: TopicPartition | None
+    link: Link
     band: Band
     now_ms: float
 
@@ -33,14 +32,14 @@ BANDS: Final[tuple[Column[BandRow], ...]] = (
 
 
 def band_table(cluster: ClusterModel) -> TableModel[BandRow]:
-    """Leadership over time, the quorum first."""
-    rows = [BandRow(tr("quorum"), None, band, cluster.now_ms) for band in cluster.failover.quorum]
+    """Leadership over time, the quorum or the ensemble first."""
+    rows = [BandRow(office.name, office.link, band, cluster.now_ms) for office in cluster.failover.offices() for band in office.bands]
     for tp, bands in sorted(cluster.failover.bands.items()):
-        rows += [BandRow(str(tp), tp, band, cluster.now_ms) for band in bands]
+        rows += [BandRow(str(tp), Link.of_partition(*tp), band, cluster.now_ms) for band in bands]
     model: TableModel[BandRow] = TableModel(
         BANDS,
         lambda one: (one.row, one.band.start_ms, one.band.leader),
-        lambda one: Link.quorum() if one.partition is None else Link.of_partition(*one.partition),
+        lambda one: one.link,
     )
     model.set_rows(rows)
     return model

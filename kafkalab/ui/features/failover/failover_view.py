@@ -1,4 +1,5 @@
 """The failover view: leadership over time, with a row for the quorum and for each partition, and a band for each leader.
+In ZooKeeper mode the ensemble and the controller take the place of the quorum.
 
 A leaderless gap begins when the leader's node goes down. If there is no room for all partitions, those that lost their leader
 have rows, and the others are summed up by leader.
@@ -18,11 +19,13 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.features.failover.leadership_bands import LeadershipBands
+from kafkalab.ui.features.failover.step_boxes import STEPS_HEIGHT, draw_steps
 from kafkalab.ui.features.failover.time_view import LABELS_WIDTH, RIGHT_MARGIN, TimeView
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
-from kafkalab.ui.model.failover import Band, Mark, Wait
+from kafkalab.ui.model.controller_steps import controller_steps
+from kafkalab.ui.model.failover import Band, Mark, OfficeRow, Wait
 from kafkalab.ui.model.failover_rows import Rest, Section, affected_first, sections
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.notice import NoticeAction
@@ -41,6 +44,8 @@ LABELS_SHARE: Final = 0.3
 """Of the width, at most, for long names."""
 TOP: Final = 54.0
 AXIS_HEIGHT: Final = 34.0
+STEPS_FROM: Final = 300
+"""A lower view has no room for the steps of a controller failover."""
 ARRANGED_EVERY_MS: Final = 1_000.0
 """The choice of rows is kept this long: making it for each frame would take longer than painting."""
 ROOMY: Final = (30.0, 50.0)  # band height, row pitch
@@ -65,6 +70,7 @@ class FailoverView(TimeView):
         self.show_internal = False
         self._first_row = 0
         self._partitions: list[TopicPartition] = []
+        self._offices: list[OfficeRow] = []  # the rows above those of the partitions
         self._rows: list[TopicPartition] = []  # those with a row of their own
         self._rests: list[Rest] = []  # the others, summed up by leader
         self._arranged_for: object = None
@@ -91,7 +97,7 @@ class FailoverView(TimeView):
         """The times of failures and the beginnings of leaderless gaps, in order."""
         history = self.model.failover
         moments = [mark.at_ms for mark in history.marks if mark.tone in (Tone.ERROR, Tone.WARN)]
-        rows = [history.quorum, *(history.bands.get(tp, []) for tp in self._partitions)]
+        rows = [*(office.bands for office in history.offices()), *(history.bands.get(tp, []) for tp in self._partitions)]
         return sorted([*moments, *(band.start_ms for row in rows for band in row if band.is_gap)])
 
     def set_show_internal(self, show: bool) -> None:
@@ -120,7 +126,13 @@ class FailoverView(TimeView):
     # --- the picture ---------------------------------------------------------------------------
 
     def _room(self) -> float:
-        return self.height() - TOP - AXIS_HEIGHT
+        return self._axis_y() - TOP
+
+    def _has_steps(self) -> bool:
+        return self.height() >= STEPS_FROM and any(office.link == Link.controller() for office in self._offices)
+
+    def _axis_y(self) -> float:
+        return self.height() - AXIS_HEIGHT - STEPS_HEIGHT * self._has_steps()
 
     def _sizes(self) -> tuple[float, float]:
         share = (self._pitch - DENSE[1]) / (ROOMY[1] - DENSE[1])
@@ -133,6 +145,7 @@ class FailoverView(TimeView):
     def _collect_rows(self) -> None:
         chosen = self.selection.topic_partition if self.selection is not None else None
         right = self.right_ms
+        self._offices = self.model.failover.offices(right - self.span_ms)
         key = (right // ARRANGED_EVERY_MS, self.span_ms, self._room(), self.show_internal, self._shows_all, chosen)
         if key != self._arranged_for:
             self._arranged_for = key
@@ -143,14 +156,14 @@ class FailoverView(TimeView):
                 for partition in topic.sorted_partitions
             ]
             self._rows, self._rests = self._partitions, []
-            if not self._shows_all and len(self._partitions) >= self._room() // DENSE[1]:
+            if not self._shows_all and len(self._offices) + len(self._partitions) > self._room() // DENSE[1]:
                 self._rows, self._rests = affected_first(self.model.failover, self._partitions, right - self.span_ms, right, chosen)
         # Rows share the height, up to the roomy pitch.
-        lines = 1 + len(self._rows) + len(self._rests)
+        lines = max(len(self._offices) + len(self._rows) + len(self._rests), 1)
         self._pitch = min(max(self._room() // lines, DENSE[1]), ROOMY[1])
         self._dense = self._pitch < SMALL_BELOW
         if self._reveals is not None and self._reveals in self._rows:
-            at, shown = self._rows.index(self._reveals) + 1, self.rows_shown() - len(self._rests)
+            at, shown = self._rows.index(self._reveals) + len(self._offices), self.rows_shown() - len(self._rests)
             self._first_row = at - 1 if at <= self._first_row else max(self._first_row, at - shown + 1)
         self._reveals = None
         self._first_row = min(self._first_row, self._first_row_max())
@@ -164,7 +177,7 @@ class FailoverView(TimeView):
         self.invalidate()
 
     def _first_row_max(self) -> int:
-        return max(1 + len(self._rows) + len(self._rests) - self.rows_shown(), 0)
+        return max(len(self._offices) + len(self._rows) + len(self._rests) - self.rows_shown(), 0)
 
     def _longest_gap(self) -> tuple[float, TopicPartition | None]:
         right = self.right_ms
@@ -178,7 +191,7 @@ class FailoverView(TimeView):
         self._elected.clear()
         self._collect_rows()
         self._draw_head(painter)
-        if not self._partitions and not self.model.failover.quorum:
+        if not self._partitions and not self._offices:
             middle = QRectF(0, self.height() / 2 - 12, self.width(), 24)
             draw_text(
                 painter,
@@ -192,6 +205,10 @@ class FailoverView(TimeView):
         self._draw_grid(painter)
         self._draw_rows(painter, ratio)
         self._draw_marks(painter)
+        if self._has_steps():
+            area = QRectF(23, self.height() - STEPS_HEIGHT, self.width() - 23 - RIGHT_MARGIN, STEPS_HEIGHT)
+            for region in draw_steps(painter, area, *controller_steps(self.model, self.right_ms), theme):
+                self.regions.add(region)
 
     def _draw_head(self, painter: QPainter) -> None:
         theme = self.theme
@@ -265,7 +282,7 @@ class FailoverView(TimeView):
         left_ms, right_ms = self.right_ms - self.span_ms, self.right_ms
         per_ms = self.bands_width() / self.span_ms
         step_ms = next((step * 1000 for step in TICKS_S if step * 1000 * per_ms >= TICK_WIDTH_MIN), TICKS_S[-1] * 1000)
-        bottom = self.height() - AXIS_HEIGHT
+        bottom = self._axis_y()
         at_ms = (left_ms // step_ms + 1) * step_ms
         lines: list[QPointF] = []
         font = mono_font(tokens.FONT_SECONDARY_PX)
@@ -286,16 +303,16 @@ class FailoverView(TimeView):
         y = TOP + (pitch - height) / 2 - 10.0 * (pitch - DENSE[1]) / (ROOMY[1] - DENSE[1])
         labels: list[tuple[float, str, bool]] = []
         room = self.rows_shown() - len(self._rests)
-        if self._first_row == 0:
+        for office in self._offices[self._first_row :]:
             room -= 1
-            self._note_row(QRectF(0, y, self.width(), height), Link.quorum(), tr("quorum"))
-            labels.append((y, tr("quorum"), False))
-            self._lay_quorum(sheet, y)
+            self._note_row(QRectF(0, y, self.width(), height), office.link, office.name)
+            labels.append((y, office.name, False))
+            self._lay_office(sheet, office, y)
             y += pitch
-        first = max(self._first_row - 1, 0)
+        first = max(self._first_row - len(self._offices), 0)
         shown = self._rows[first : first + max(room, 0)]
         if len(shown) < len(self._rows):
-            where = line_rect(23, self.height() - AXIS_HEIGHT + 15, self.labels_width - 31)
+            where = line_rect(23, self._axis_y() + 15, self.labels_width - 31)
             words = tr("{first} – {last} of {total}").format(
                 first=format_count(first + 1), last=format_count(first + len(shown)), total=format_count(len(self._rows))
             )
@@ -361,20 +378,20 @@ class FailoverView(TimeView):
         link = self.selection
         return link is not None and link.kind in (LinkKind.PARTITION, LinkKind.REPLICA) and link.topic_partition == tp
 
-    def _lay_quorum(self, sheet: LeadershipBands, y: float) -> None:
+    def _lay_office(self, sheet: LeadershipBands, office: OfficeRow, y: float) -> None:
         now = self.model.now_ms
-        for band in self.model.failover.quorum:
+        for band in office.bands:
             rect = sheet.place(band.start_ms, band.until(now), y)
             if rect is None:
                 continue
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
             else:
-                texts = (tr("controller {leader} · epoch {epoch}").format(leader=band.leader, epoch=band.epoch), str(band.leader))
+                texts = (tr("{id} · epoch {epoch}").format(id=office.holder_name(band.leader), epoch=band.epoch), str(band.leader))
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
-                if band is not self.model.failover.quorum[0]:
-                    self._elected.append((rect, Moment(Link.quorum(), band.start_ms), self.theme.text))
-            self._note_band(rect, band, None)
+                if band is not office.bands[0]:
+                    self._elected.append((rect, Moment(office.link, band.start_ms), self.theme.text))
+            self._note_band(rect, band, office.link, office.what, office.holder_name(band.leader))
 
     def _lay_partition(self, sheet: LeadershipBands, tp: TopicPartition, y: float) -> None:
         now = self.model.now_ms
@@ -383,7 +400,7 @@ class FailoverView(TimeView):
             rect = sheet.place(band.start_ms, band.until(now), y)
             if rect is None:
                 continue
-            self._note_band(rect, band, tp)
+            self._note_band(rect, band, Link.of_partition(*tp), str(tp), tr("broker {id}").format(id=band.leader))
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
                 continue
@@ -438,10 +455,8 @@ class FailoverView(TimeView):
     def _note_row(self, rect: QRectF, link: Link, name: str) -> None:
         self.regions.add(HitRegion(rect, link, Shape.TEXT, name))
 
-    def _note_band(self, rect: QRectF, band: Band, tp: TopicPartition | None) -> None:
-        link = Link.quorum() if tp is None else Link.of_partition(tp.topic, tp.partition)
-        what = tr("the quorum") if tp is None else str(tp)
-        leader = tr("Controller {id}").format(id=band.leader) if tp is None else tr("Broker {id}").format(id=band.leader)
+    def _note_band(self, rect: QRectF, band: Band, link: Link, what: str, name: str) -> None:
+        leader = name[:1].upper() + name[1:]
         state = tr("{what}: no leader").format(what=what) if band.is_gap else tr("{what}: {leader} leads").format(what=what, leader=leader)
 
         def tip() -> str:
@@ -471,10 +486,10 @@ class FailoverView(TimeView):
         tone = theme.tone(mark.tone)
         solid = mark.tone is Tone.ERROR
         painter.setPen(pen(tone, tokens.STROKE_CARD if solid else 1.2, () if solid else (4.0, 3.0)))
-        painter.drawLine(QPointF(x, TOP - 15), QPointF(x, self.height() - AXIS_HEIGHT))
+        painter.drawLine(QPointF(x, TOP - 15), QPointF(x, self._axis_y()))
         font = ui_font(tokens.FONT_SECONDARY_PX)
         tip = partial(_mark_tip, mark)
-        self.regions.add(HitRegion(QRectF(x - 3, TOP - 24, 6, self.height() - TOP), mark.link, Shape.TEXT, mark.label, tip))
+        self.regions.add(HitRegion(QRectF(x - 3, TOP - 24, 6, self._axis_y() + AXIS_HEIGHT - TOP), mark.link, Shape.TEXT, mark.label, tip))
         width = text_width(mark.label, font) + 4
         room_before = x - 6 - max((rect.right() + 8 for rect in taken if rect.left() < x), default=4.0)
         room_after = min((rect.left() - 8 for rect in taken if rect.right() > x), default=self.width() - 4.0) - x - 6
@@ -494,7 +509,7 @@ class FailoverView(TimeView):
         """A row for each band, and for each time in which acks=all writes waited."""
         now = self.model.now_ms
         rows: list[list[str]] = []
-        everything: list[tuple[str, list[Band]]] = [(tr("quorum"), self.model.failover.quorum)]
+        everything = [(office.name, office.bands) for office in self.model.failover.offices()]
         everything += [(str(tp), bands) for tp, bands in sorted(self.model.failover.bands.items())]
         for name, bands in everything:
             for band in bands:

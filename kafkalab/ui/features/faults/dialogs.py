@@ -69,8 +69,9 @@ class LinkFaultDialog(ChangeDialog):
     def __init__(self, context: WindowContext, kind: str, a: int, b: int | None = None) -> None:
         super().__init__(context, tr(TITLES[kind]), tr(_BUTTONS[kind], "a fault of a link"), tr(_NOTES[kind]), width=WIDTH)
         self._kind = kind
-        self._kinds: dict[str, Several] = {}
-        self._parties = {node.node_id: node.name for node in [*context.cluster.controllers, *context.cluster.brokers]} | {
+        self._kinds: dict[str, Call | Several] = {}
+        cluster = context.cluster
+        self._parties = {node.node_id: node.name for node in [*cluster.zookeepers, *cluster.controllers, *cluster.brokers]} | {
             CLIENTS: tr("clients")
         }
         self.first = chooser(tr("From", "sender") if kind == CUT else tr("Between"))

@@ -18,7 +18,7 @@ from kafkalab.ui.widgets.actions import Action
 
 MENU: Final = "Faults"
 SELECT_NODE: Final = translatable("Select a broker, a controller or a link first.")
-_OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM)
+_OWN_KINDS: Final = (LinkKind.NODE, LinkKind.QUORUM, LinkKind.ENSEMBLE)
 _NODE_KINDS: Final = (*_OWN_KINDS, LinkKind.PARTITION, LinkKind.REPLICA)
 """The things that stand for a node: itself, or the one that leads or holds them."""
 _VERBS: Final = {
@@ -161,7 +161,7 @@ class _Faults:
         )
 
     def verb_entries(self) -> Iterator[PaletteEntry]:
-        for node in [*self._cluster.brokers, *self._cluster.controllers]:
+        for node in [*self._cluster.brokers, *self._cluster.controllers, *self._cluster.zookeepers]:
             for verb in _VERBS:
                 run = partial(self.act_on, verb, node.link)
                 yield PaletteEntry(_verb_text(verb, node), tr("Faults"), run, reason=self._why_not(verb, node), is_fault=True)

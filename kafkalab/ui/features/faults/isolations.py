@@ -7,6 +7,7 @@ from typing import Final
 
 from PySide6.QtWidgets import QMenu
 
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.ui.bridge.calls import PYTHON_PREFIX, Call, Several, call, link_of, party
 from kafkalab.ui.itemmodels.palette import PaletteEntry
 from kafkalab.ui.language import tr, tr_message
@@ -26,9 +27,11 @@ def _isolations(cluster: ClusterModel, node_id: int) -> list[Call | Several]:
     return [*found, call("isolate", node_id, "clients"), *(call("isolate", node_id, other) for other in others)]
 
 
-def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Several]:
-    """The isolations of a node from all controllers and from all brokers, by a name for those nodes."""
-    found = {}
+def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call | Several]:
+    """The isolations of a node from all ZooKeeper servers, all controllers and all brokers, by a name for those nodes."""
+    found: dict[str, Call | Several] = {}
+    if sum(node.node_id != node_id for node in cluster.zookeepers) > 1:
+        found["ZooKeeper"] = call("isolate", node_id, ZOOKEEPER)
     for nodes, from_all, from_others in (
         (
             cluster.controllers,

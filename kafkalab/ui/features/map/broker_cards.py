@@ -3,32 +3,39 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPen
 
 from kafkalab.ui.features.map.layout import CARD_PADDING, CardPlace, RowMode, RowPlace
 from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.ensemble import Ensemble
 from kafkalab.ui.model.entities import Node, Partition
 from kafkalab.ui.model.faults import describe_offset
 from kafkalab.ui.model.progress import logs_words
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS, NodeState, ReplicaRole
 from kafkalab.ui.theme import tokens
-from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.fonts import mono_font, symbol_font, ui_font
 from kafkalab.ui.theme.formats import format_clock, format_count
 from kafkalab.ui.theme.tokens import Theme, topic_colour
 from kafkalab.ui.widgets.painting import RIGHT, ChipPainter, colour, draw_name, draw_text, line_rect, pen, rounded, text_width
 
+CROWN: Final = "♛"
+CROWN_PX: Final = 19
 
-def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter) -> None:
-    """One broker with its replicas, in the theme of ``chips``."""
+
+def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: Ensemble) -> None:
+    """One broker with its replicas, in the theme of ``chips``. The owner of ``/controller`` has a crown, grey if it cannot act."""
     theme, node, rect = chips.theme, card.node, card.rect
+    is_controller = node.node_id == ensemble.controller_id
+    is_crowned = is_controller or (node.node_id == ensemble.holder_id and ensemble.controller_id < 0)
     painter.fillRect(rect, colour(theme.bg))
     fill = theme.panel
     if node.is_down:
         fill = theme.bg if theme.is_dark else theme.raised
-    rounded(painter, rect, tokens.RADIUS_CARD, fill, _outline(node, theme))
-    _draw_head(painter, card, theme)
+    rounded(painter, rect, tokens.RADIUS_CARD, fill, pen(theme.accent, tokens.STROKE_CARD) if is_controller else _outline(node, theme))
+    _draw_head(painter, card, theme, theme.accent if is_controller else theme.muted if is_crowned else "")
     for row in card.rows:
         _draw_row(painter, card, row, chips)
     if card.hidden_topics:
@@ -51,7 +58,7 @@ def _outline(node: Node, theme: Theme) -> QPen:
     return pen(theme.line, tokens.STROKE_CARD)
 
 
-def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
+def _draw_head(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str) -> None:
     """Name and state; below them the address and one more fact."""
     node, rect = card.node, card.rect
     left, right = rect.left() + CARD_PADDING, rect.right() - CARD_PADDING
@@ -61,9 +68,12 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme) -> None:
     sign = NODE_SIGNS[node.state]
     state = f"{sign.glyph} " + sign.word
     state_width = text_width(state, small) + 2
-    name = node.name.capitalize()
+    name, name_font = node.title, ui_font(tokens.FONT_NAME_PX, semibold=True)
     name_rect = line_rect(left, rect.top() + 19, inner - state_width - 6)
-    draw_text(painter, name_rect, name, ui_font(tokens.FONT_NAME_PX, semibold=True), theme.muted if node.is_down else theme.text)
+    draw_text(painter, name_rect, name, name_font, theme.muted if node.is_down else theme.text)
+    if crown_tone:
+        crown = name_rect.adjusted(text_width(name, name_font) + 5, -1, 0, -1)
+        draw_text(painter, crown, CROWN, symbol_font(CROWN_PX), crown_tone, elide=False)
     state_rect = line_rect(right - state_width, rect.top() + 19, state_width)
     draw_text(painter, state_rect, state, ui_font(), theme.tone(sign.tone), RIGHT, elide=False)
 

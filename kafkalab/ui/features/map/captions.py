@@ -9,6 +9,7 @@ from typing import Final
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QPainter
 
+from kafkalab.ui.features.map.broker_cards import CROWN
 from kafkalab.ui.features.map.cluster_regions import hexagon_area
 from kafkalab.ui.features.map.layout import MARGIN, StageLayout
 from kafkalab.ui.features.map.wires import wire_colour
@@ -37,8 +38,10 @@ _TAGS: Final = {
 def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None:
     """Name each row above its left end. They can be drawn again, as is needed after the wires."""
     font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
-    rows = [(tr("Controllers"), one.centre.y() - one.radius) for one in layout.hexes[:1]]
-    rows += [(tr("Brokers"), one.rect.top()) for one in layout.cards[:1]]
+    kinds = " · ".join(dict.fromkeys("ZooKeeper" if one.node.is_zookeeper else tr("Controllers") for one in layout.hexes))
+    rows = [(kinds, one.centre.y() - one.radius) for one in layout.hexes[:1]]
+    # The sessions stand on the upper edges of the cards.
+    rows += [(tr("Brokers"), one.rect.top() - 10 * ("ZooKeeper" in kinds)) for one in layout.cards[:1]]
     rows += [(tr("Clients"), one.rect.top()) for one in layout.clients[:1]]
     for name, top in rows:
         rect = line_rect(MARGIN, round(top) - 10, round(text_width(name, font)) + 2, 16)
@@ -59,8 +62,11 @@ def draw_row_ring(painter: QPainter, layout: StageLayout, row: str, theme: Theme
 
 def legend_entries(layout: StageLayout, theme: Theme) -> Iterator[tuple[str, str, str]]:
     """Sign, its colour and its meaning, the most needed first. A tag is listed while a chip has it."""
+    has_controllers = any(not one.node.is_zookeeper for one in layout.hexes)
+    if any(one.node.is_zookeeper for one in layout.hexes):
+        yield "◯", theme.text, tr("ZooKeeper server")
     if layout.hexes:
-        yield HEXAGON, theme.text, tr("controller")
+        yield (HEXAGON, theme.text, tr("controller")) if has_controllers else (CROWN, theme.accent, tr("controller"))
     for sign in REPLICA_SIGNS.values():
         yield sign.glyph, theme.text, sign.word
     tags = {partition.tag_of(card.node.node_id) for card in layout.cards for row in card.rows for partition, _ in row.chips}
@@ -71,7 +77,10 @@ def legend_entries(layout: StageLayout, theme: Theme) -> Iterator[tuple[str, str
         for kind, glyph, meaning in (("produce", "▸", tr("writes")), ("fetch", "◂", tr("reads"))):
             yield f"{glyph} —", wire_colour(kind, theme), meaning
         yield "—", wire_colour("peer", theme), tr("replication")
-    yield "", theme.text, tr("A chip shows its partition; a controller shows its id and high watermark.")
+    if has_controllers or not layout.hexes:
+        yield "", theme.text, tr("A chip shows its partition; a controller shows its id and high watermark.")
+    else:
+        yield "", theme.text, tr("A chip shows its partition; a session shows its time left.")
 
 
 def draw_legend(painter: QPainter, layout: StageLayout, line: QRectF, theme: Theme) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
+from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.states import NODE_SIGNS, REPLICA_SIGNS
 from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_offset
 
@@ -13,11 +14,12 @@ def cluster_summary(model: ClusterModel) -> str:
     """Health and size of the cluster in two sentences."""
     counts = (
         trn("{n} broker", "{n} brokers", len(model.brokers)),
-        trn("{n} controller", "{n} controllers", len(model.controllers)),
+        trn("{n} ZooKeeper server", "{n} ZooKeeper servers", len(model.zookeepers)) if model.has_ensemble else "",
+        trn("{n} controller", "{n} controllers", len(model.controllers)) if model.has_quorum else "",
         trn("{n} topic", "{n} topics", len(model.topics)),
         trn("{n} partition", "{n} partitions", model.partition_count),
     )
-    return f"{model.health.text}. {', '.join(counts)}."
+    return f"{model.health.text}. {', '.join(filter(None, counts))}."
 
 
 def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
@@ -35,17 +37,20 @@ def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
 
 
 def _node_rows(model: ClusterModel) -> list[list[str]]:
-    return [
-        [
-            node.name,
-            NODE_SIGNS[node.state].word,
-            node.address,
-            tr("leads {leads} of {hosts}").format(leads=node.leads, hosts=node.hosts)
-            if node.is_broker
-            else _member_words(model, node.node_id),
-        ]
-        for node in [*model.controllers, *model.brokers]
-    ]
+    nodes = [*model.zookeepers, *model.controllers, *model.brokers]
+    return [[node.name, NODE_SIGNS[node.state].word, node.address, _node_words(model, node)] for node in nodes]
+
+
+def _node_words(model: ClusterModel, node: Node) -> str:
+    if not node.is_broker:
+        return model.role_of_server(node)[0] if node.is_zookeeper else _member_words(model, node.node_id)
+    session = model.session_sign_of(node, model.now_ms)
+    parts = (
+        tr("leads {leads} of {hosts}").format(leads=node.leads, hosts=node.hosts),
+        tr("controller") if node.node_id == model.ensemble.controller_id else "",
+        "" if session is None else session.words,
+    )
+    return ", ".join(filter(None, parts))
 
 
 def _member_words(model: ClusterModel, node_id: int) -> str:

@@ -26,6 +26,7 @@ from kafkalab.ui.features.map.controller_hexagons import (
     high_watermark_area,
     redraw_high_watermark,
 )
+from kafkalab.ui.features.map.ensemble_circles import draw_ensemble_lines, draw_server, draw_session, session_area
 from kafkalab.ui.features.map.fault_lines import FaultLine, draw_fault_lines, lay_fault_lines
 from kafkalab.ui.features.map.layout import StageLayout, lay_out
 from kafkalab.ui.features.map.notice_card import draw_notice
@@ -142,6 +143,8 @@ class ClusterView(PaintedView):
             stale.offsets |= Part.QUORUM_OFFSETS in change
             stale.lags |= Part.REPLICAS in change and bool(self.model.under_replicated)
             if Part.RATES in change and self.isVisible():
+                for card in self.places.cards if self.model.ensemble.sessions else ():
+                    self.update(session_area(card).toAlignedRect())
                 # Samples come as often as the timer would, so the thread need not wake again.
                 self._slow.stop()
                 self._refresh_slowly()
@@ -253,13 +256,17 @@ class ClusterView(PaintedView):
             self._draw_empty(painter)
             return
         draw_quorum_lines(painter, places, model.quorum.leader_id, theme)
+        draw_ensemble_lines(painter, places, model, theme)
         for wire in self.traffic.wires:
             draw_wire(painter, wire, theme)
         for hexagon in places.hexes:
-            draw_hexagon(painter, hexagon, model, theme, places.size[0])
+            if hexagon.node.is_zookeeper:
+                draw_server(painter, hexagon, model, theme, places.hex_spacing)
+            else:
+                draw_hexagon(painter, hexagon, model, theme, places.size[0])
             self.regions.add(hexagon_region(hexagon, model))
         for card in places.cards:
-            draw_card(painter, card, self._chips)
+            draw_card(painter, card, self._chips, model.ensemble)
             for region in card_regions(card, model):
                 self.regions.add(region)
         self._draw_clients(painter)
@@ -340,10 +347,10 @@ class ClusterView(PaintedView):
         assert self._chips is not None, "there is a picture"
         for card in self.places.cards:
             if card.node.node_id in lagging:
-                draw_card(painter, card, self._chips)
+                draw_card(painter, card, self._chips, self.model.ensemble)
 
     def draw_overlay(self, painter: QPainter) -> None:
-        """Draw dots, rings and votes."""
+        """Draw dots, rings, sessions and votes."""
         theme = self.theme
         if self.reduce_motion:
             draw_arrows(painter, self.traffic.wires, theme)
@@ -354,6 +361,9 @@ class ClusterView(PaintedView):
         self._draw_hover(painter)
         if self.ringed_row:
             draw_row_ring(painter, self.places, self.ringed_row, theme)
+        for card in self.places.cards if self.model.ensemble.epoch else ():
+            if (sign := self.model.session_sign_of(card.node, self.model.now_ms)) is not None:
+                draw_session(painter, card, sign, theme)
         if self._focus is not None and self._focus.action is not None and self.hasFocus():
             ring(painter, self._focus.rect.adjusted(0, 2, 0, -2), tokens.RADIUS_FIELD, theme)
         if self._has_votes():

@@ -6,13 +6,13 @@ from itertools import pairwise
 from typing import Final
 
 from PySide6.QtCore import QPointF, QRect, QRectF
-from PySide6.QtGui import QPainter
+from PySide6.QtGui import QPainter, QPen
 
 from kafkalab.ui.features.map.layout import HexPlace, StageLayout
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.elections import raft_state
-from kafkalab.ui.model.entities import QuorumMember
+from kafkalab.ui.model.entities import Node, QuorumMember
 from kafkalab.ui.model.states import NODE_SIGNS, NodeState, Tone
 from kafkalab.ui.terms import as_term
 from kafkalab.ui.theme import tokens
@@ -28,7 +28,7 @@ LAG_SHOWN_MIN: Final = 8
 def draw_quorum_lines(painter: QPainter, layout: StageLayout, leader_id: int, theme: Theme) -> None:
     """Join the controllers, and the leader with the brokers of the first row that are up."""
     painter.setPen(pen(theme.line, tokens.STROKE_CARD))
-    for one, other in pairwise(layout.hexes):
+    for one, other in pairwise(place for place in layout.hexes if not place.node.is_zookeeper):
         reach = one.radius * 0.87 + 7
         painter.drawLine(one.centre + QPointF(reach, 0), other.centre - QPointF(reach, 0))
     leader = next((place for place in layout.hexes if place.node.node_id == leader_id), None)
@@ -100,16 +100,17 @@ def redraw_high_watermark(painter: QPainter, place: HexPlace, model: ClusterMode
 def _draw_body(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme) -> None:
     node = place.node
     painter.setBrush(colour(theme.bg if node.is_down else theme.raised))
-    if node.node_id == model.quorum.leader_id:
-        stroke = pen(theme.accent, tokens.STROKE_RING)
-    elif node.is_down:
-        stroke = pen(theme.error, tokens.STROKE_CARD, (4.0, 3.0))
-    elif node.state is NodeState.PAUSED:
-        stroke = pen(theme.warn, tokens.STROKE_CARD)
-    else:
-        stroke = pen(theme.line, tokens.STROKE_CARD)
-    painter.setPen(stroke)
+    painter.setPen(outline_of(node, theme, is_leader=node.node_id == model.quorum.leader_id))
     painter.drawPolygon(hexagon(place.centre, place.radius))
+
+
+def outline_of(node: Node, theme: Theme, *, is_leader: bool) -> QPen:
+    """Of a controller or a ZooKeeper server."""
+    if is_leader:
+        return pen(theme.accent, tokens.STROKE_RING)
+    if node.is_down:
+        return pen(theme.error, tokens.STROKE_CARD, (4.0, 3.0))
+    return pen(theme.warn if node.state is NodeState.PAUSED else theme.line, tokens.STROKE_CARD)
 
 
 def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:

@@ -28,7 +28,7 @@ def install(context: WindowContext) -> None:
             trn("{n} broker", "{n} brokers", len(cluster.brokers)),
             trn("{n} partition", "{n} partitions", cluster.partition_count),
             "" if cluster.attachment else clients,
-            tr("active controller {id}").format(id=cluster.quorum.leader_id) if cluster.quorum.leader_id >= 0 else "",
+            tr("active controller {id}").format(id=cluster.controller_id) if cluster.controller_id >= 0 else "",
         )
         return Heading(tr("Cluster"), facts)
 
@@ -66,7 +66,7 @@ def install(context: WindowContext) -> None:
     tab.facts, tab.has_own_notice = lambda: text_table(*view.facts()), True
     tab.content()
     tab = context.add_tab(CLUSTER, "metadata", tr("Metadata"), lambda: DetailsTab(context, Link.quorum), order=30, shows=[LinkKind.QUORUM])
-    tab.is_about = LinkKind.QUORUM
+    tab.is_about, tab.is_offered = LinkKind.QUORUM, lambda: cluster.has_quorum
     add_details(context, CLUSTER)
 
 

@@ -46,6 +46,8 @@ HEX_RADIUS_SMALL: Final = 24.0
 HEX_SPACING: Final = 245.0
 HEAD_HEIGHT: Final = 141.0
 HEAD_HEIGHT_SMALL: Final = 108.0
+SESSIONS_HEIGHT: Final = 22.0
+"""Added to the head for the lines to ZooKeeper."""
 LINKS_HEIGHT: Final = 116.0
 LINKS_HEIGHT_MIN: Final = 48.0
 LINKS_HEIGHT_MAX: Final = 220.0
@@ -98,7 +100,7 @@ class CardPlace:
 
 @dataclass(slots=True)
 class HexPlace:
-    """A controller's hexagon."""
+    """A controller's hexagon, or the circle of a ZooKeeper server."""
 
     node: Node
     centre: QPointF
@@ -123,6 +125,7 @@ class StageLayout:
     clients: list[ClientPlace] = field(default_factory=list)
     more_clients: int = 0
     more_rect: QRectF = field(default_factory=QRectF)
+    hex_spacing: float = 0.0
     bus_y: float = 0.0
     links: QRectF = field(default_factory=QRectF)  # between cards and clients
     client_zone: QRectF = field(default_factory=QRectF)
@@ -140,7 +143,8 @@ def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
     """Lay out the view for this size."""
     layout = StageLayout((width, height))
     clients = shown_clients(model)
-    brokers, controllers = model.brokers, model.controllers
+    brokers, controllers = model.brokers, [*model.zookeepers, *model.controllers]
+    sessions = SESSIONS_HEIGHT if model.has_ensemble else 0.0
     topics = model.sorted_topics
 
     per_row, card_width, card_gap, chips_per_line = _card_columns(topics, len(brokers), width)
@@ -150,7 +154,7 @@ def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
     # In a low view a second row of clients would overlap the brokers.
     cards_min = rows * (CARD_HEAD_TIGHT + 2 * COUNTS_HEIGHT + 8.0) + max(rows - 1, 0) * CARD_GAP_MIN
     foot_min = FOOT_HEIGHT_MIN + (NOTICE_LINE if _has_long_notice(model, width) else 0.0)
-    spare = height - HEAD_HEIGHT_SMALL - cards_min - LINKS_HEIGHT_MIN - foot_min
+    spare = height - sessions - HEAD_HEIGHT_SMALL - cards_min - LINKS_HEIGHT_MIN - foot_min
     client_rows, client_width, clients_per_row = _client_rows(clients, width, rows_max=2 if spare >= 2 * CLIENT[1] + 12.0 else 1)
     # In a lower one the clients show names only, or the notice would overlap them.
     client_height = CLIENT[1] if spare >= CLIENT[1] else CLIENT_HEIGHT_LOW
@@ -159,7 +163,7 @@ def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
     head = HEAD_HEIGHT
     wanted_links = LINKS_HEIGHT
     natural = _card_height(topics, brokers, model, RowMode.CHIPS, ROW_GAP, chips_per_line, card_width)
-    spare = height - head - clients_height - foot - wanted_links - rows * natural - max(rows - 1, 0) * CARD_GAP_MIN
+    spare = height - sessions - head - clients_height - foot - wanted_links - rows * natural - max(rows - 1, 0) * CARD_GAP_MIN
     top = 0.0
     if spare >= 0:
         more_links = min(spare * 0.6, LINKS_HEIGHT_MAX - LINKS_HEIGHT)
@@ -177,12 +181,13 @@ def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
             head = HEAD_HEIGHT_SMALL
             if spare > 0:
                 head, spare = head + spare, 0.0
-    room = height - top - head - clients_height - foot - wanted_links - max(rows - 1, 0) * CARD_GAP_MIN
+    room = height - top - sessions - head - clients_height - foot - wanted_links - max(rows - 1, 0) * CARD_GAP_MIN
     card_room = max(room / max(rows, 1), CARD_HEAD)
 
     radius = HEX_RADIUS if head > HEAD_HEIGHT_SMALL + 20 else HEX_RADIUS_SMALL
     _place_hexes(layout, controllers, width, top + 20.0 + radius + (1.0 if radius == HEX_RADIUS else -1.0), radius)
     layout.bus_y = top + head - 12.0
+    head += sessions
     cards_bottom = _place_cards(layout, model, topics, brokers, per_row, card_width, card_gap, chips_per_line, top + head, card_room)
     if not brokers:
         cards_bottom = top + head
@@ -368,7 +373,9 @@ def _place_row(topic: Topic, node: Node, mode: RowMode, rect: QRectF, y: float, 
 def _place_hexes(layout: StageLayout, controllers: Sequence[Node], width: float, y: float, radius: float) -> None:
     if not controllers:
         return
-    spacing = min(HEX_SPACING, (width - 2 * MARGIN - 2 * radius) / max(len(controllers) - 1, 1))
+    # The line below a server is centred, so it needs half a place beyond each end.
+    gaps = max(len(controllers) - 1 + controllers[0].is_zookeeper, 1)
+    layout.hex_spacing = spacing = min(HEX_SPACING, (width - 2 * MARGIN - 2 * radius) / gaps)
     left = width / 2 - spacing * (len(controllers) - 1) / 2
     for index, node in enumerate(controllers):
         layout.hexes.append(HexPlace(node, QPointF(round(left + index * spacing), round(y)), radius))

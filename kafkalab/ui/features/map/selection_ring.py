@@ -41,4 +41,7 @@ def draw_selection_ring(painter: QPainter, link: Link, regions: HitRegions, hexe
     if place is not None:
         painter.setBrush(Qt.BrushStyle.NoBrush)
         painter.setPen(pen(theme.accent, tokens.STROKE_RING))
-        painter.drawPolygon(hexagon(place.centre, place.radius + 5))
+        if place.node.is_zookeeper:
+            painter.drawEllipse(place.centre, place.radius + 1, place.radius + 1)
+        else:
+            painter.drawPolygon(hexagon(place.centre, place.radius + 5))

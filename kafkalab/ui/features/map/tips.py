@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalab.ui.itemmodels.inspected_zookeeper import server_facts, session_facts
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.client_access import quota_facts, throttling_words
 from kafkalab.ui.model.cluster import ClusterModel
@@ -14,11 +15,14 @@ from kafkalab.ui.theme.formats import UNKNOWN, format_byte_rate, format_bytes, f
 
 
 def controller_tip(model: ClusterModel, node_id: int) -> str:
-    """A controller's role in the quorum, and how far its copy of the metadata log reaches."""
+    """The role of a controller or ZooKeeper server, and how far its copy of the log reaches."""
     node, member = model.nodes.get(node_id), model.quorum.members.get(node_id)
     if node is None:
         return ""
     lines = [tr("controller {id} · {state}").format(id=node_id, state=NODE_SIGNS[node.state].word), node.address]
+    if node.is_zookeeper:
+        lines[0] = f"{node.name} · {NODE_SIGNS[node.state].word}"
+        lines += [f"{fact.label}: {fact.value}" for fact in server_facts(model, node)]
     if member is not None:
         lines.append(tr("{state} in epoch {epoch}").format(state=raft_state(member.state), epoch=member.epoch))
         lag = model.quorum.lag_of(node_id)
@@ -49,6 +53,7 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
         f"{node.name} · {NODE_SIGNS[node.state].word}" + (f" · {tr_message(node.cause)}" if node.cause else ""),
         node.address,
         node.obstacle,
+        *(f"{fact.label}: {fact.value}" for fact in session_facts(model, node, model.now_ms)),
         logs_words(node.logs) if node.logs is not None else "",
         trn(
             "leads {count}, in the ISR of {total} of {n} replica",

@@ -185,6 +185,12 @@ class Tour(QDockWidget):
 
     def _words_now(self) -> TourWords:
         match self.stop:
+            case TourStop.CONTROLLERS if self._context.cluster.is_zookeeper_mode:
+                text = tr(
+                    "The circles are ZooKeeper's servers. They hold none of your records, only the cluster's metadata, and each broker has"
+                    " a session with them. The broker with the crown is the controller: it decides which broker leads each partition."
+                )
+                return TourWords(tr("What is on the map"), text, "controllers")
             case TourStop.CONTROLLERS:
                 text = tr(
                     "The hexagons are the controllers. They hold none of your records: they watch the brokers, and decide which of them"
@@ -224,7 +230,7 @@ class Tour(QDockWidget):
         cluster, gateway = self._context.cluster, self._context.gateway
         killed = next((node for one in self._killed if (node := cluster.nodes.get(one)) is not None and node.is_broker), None)
         if killed is not None:
-            return self._of_killed(killed)
+            return self._of_killed_on_zookeeper(killed) if cluster.is_zookeeper_mode else self._of_killed(killed)
         if (broker := spare_broker(cluster)) is None:
             text = tr("A failover needs a healthy cluster with a topic and a broker to spare. This one is not so now, and is left alone.")
             return TourWords(tr("Kill a broker"), text)
@@ -233,6 +239,16 @@ class Tour(QDockWidget):
         button = "" if is_asked else tr("Kill {node}").format(node=broker.name)
         kill = partial(gateway.do, call("kill", broker.node_id))
         return TourWords(tr("Kill a broker"), text.format(node=broker.name), "brokers", button, kill)
+
+    def _of_killed_on_zookeeper(self, node: Node) -> TourWords:
+        if node.is_down and node.fenced_at_ms >= node.since_ms:
+            text = tr(
+                "The session of {node} expired, and the controller saw its znode vanish. Its stars have moved to replicas that were in"
+                " sync, and the clients follow by themselves."
+            )
+            return TourWords(tr("The stars have moved"), text.format(node=node.name), "brokers")
+        text = tr("The partitions that it led can be neither read nor written. Nothing happens until its ZooKeeper session expires.")
+        return TourWords(tr("The broker is dead"), text, "brokers", remark=tr("Its card shows the time that the session has left."))
 
     def _of_killed(self, node: Node) -> TourWords:
         if node.is_down and node.fenced_at_ms >= node.since_ms:

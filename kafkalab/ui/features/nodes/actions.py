@@ -17,7 +17,12 @@ def add_actions(context: WindowContext) -> None:
     cluster, do = context.cluster, context.gateway.do
 
     def why_no_change() -> str:
-        return "" if cluster.quorum.leader_id >= 0 else tr("The quorum has no leader.")
+        if cluster.controller_id >= 0:
+            return ""
+        return tr("No broker is the controller.") if cluster.is_zookeeper_mode else tr("The quorum has no leader.")
+
+    def has_only_quorum() -> bool:
+        return not cluster.has_ensemble
 
     def why_broker_stays() -> str:
         link, node = context.selection.link, context.node
@@ -66,6 +71,7 @@ def add_actions(context: WindowContext) -> None:
             on=[LinkKind.CLUSTER, LinkKind.NODE, LinkKind.QUORUM],
             commands=["add_controller"],
             tip=tip_of("add_controller", "lab.add_controller()"),
+            is_offered=has_only_quorum,
             why_not=why_no_change,
         ),
         Action(
@@ -78,6 +84,7 @@ def add_actions(context: WindowContext) -> None:
             destroys=True,
             tip=lambda: tip_of("remove_controller", removal("remove_controller").python),
             why_not=why_controller_stays,
+            is_offered=has_only_quorum,
             label=removal_label,
         ),
         Action(
@@ -97,7 +104,7 @@ def add_actions(context: WindowContext) -> None:
             partial(_restart_down, context),
             menu="Cluster",
             on=[LinkKind.CLUSTER],
-            tip=tr("Controllers start first, so that brokers find a quorum."),
+            tip=tr("Brokers start last, so that they find a quorum."),
             why_not=lambda: "" if any(node.is_down for node in cluster.nodes.values()) else tr("All nodes are running."),
         ),
     )
@@ -105,7 +112,7 @@ def add_actions(context: WindowContext) -> None:
 
 def _restart_down(context: WindowContext) -> None:
     busy = {command.link for command in context.gateway.under_way}
-    for node in sorted(context.cluster.nodes.values(), key=lambda node: (not node.is_controller, node.node_id)):
+    for node in sorted(context.cluster.nodes.values(), key=lambda node: (node.is_broker and not node.is_controller, node.node_id)):
         if node.is_down and node.link not in busy:
             context.gateway.do(call("restart", node.node_id))
 

@@ -28,7 +28,9 @@ def install(context: WindowContext) -> None:
         if (link := thing()) is None:
             return Heading(tr("Node"))
         node = cluster.nodes[link.node_id]
-        role = tr("active controller") if cluster.quorum.leader_id == node.node_id else ""
+        role = tr("active controller") if cluster.controller_id == node.node_id else ""
+        if node.is_zookeeper and node.state is NodeState.IN_SERVICE:
+            role = cluster.role_of_server(node)[0]
         return Heading(node.name, (NODE_SIGNS[node.state].word, role, node.address))
 
     context.add_diagnosis(LinkKind.NODE, partial(diagnose, cluster))
@@ -55,7 +57,7 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     if node.state is NodeState.IN_SERVICE:
         return None
     sign = NODE_SIGNS[node.state]
-    headline = tr("{node} is not in service: {state}.").format(node=node.name.capitalize(), state=sign.word)
+    headline = tr("{node} is not in service: {state}.").format(node=node.title, state=sign.word)
     if (whole := Diagnosis.of_notice(cluster.notice)) is None or node.state is NodeState.STARTING:
         return Diagnosis(headline, node.obstacle or tr_message(node.cause), tone=Tone.WARN if node.obstacle else Tone.MUTED)
     actions = [NoticeAction(tr("Show the failover"), "show", Link.failover()), NoticeAction(tr("Why?"), "why", link)]

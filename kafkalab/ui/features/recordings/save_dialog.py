@@ -60,7 +60,10 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
             recording.about,
             source="window" if attachment is None else ATTACHED_SOURCE,
             bootstrap_servers=context.bootstrap if attachment is None else attachment.address,
-            nodes=tuple(RecordedNode(node_id=one.node_id, is_broker=one.is_broker, is_controller=one.is_controller) for one in nodes),
+            nodes=tuple(
+                RecordedNode(node_id=one.node_id, is_broker=one.is_broker, is_controller=one.is_controller, is_zookeeper=one.is_zookeeper)
+                for one in nodes
+            ),
         )
 
     def work(_: Job) -> None:

@@ -33,7 +33,7 @@ def install(context: WindowContext) -> None:
     tab = context.add_tab(
         CLUSTER, "metadata_log", tr("Metadata log"), partial(build, is_metadata_log=True), order=32, help_page="records.md"
     )
-    tab.asks_cluster = True
+    tab.asks_cluster, tab.is_offered = True, lambda: context.cluster.has_quorum
     context.registry.add(
         Action(
             "records.show",

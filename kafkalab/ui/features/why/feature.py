@@ -13,7 +13,7 @@ from kafkalab.ui.widgets.actions import Action
 if TYPE_CHECKING:
     from kafkalab.ui.features.why.panel import WhyPanel
 
-_KINDS: Final = (LinkKind.PARTITION, LinkKind.QUORUM, LinkKind.GROUP)
+_KINDS: Final = (LinkKind.PARTITION, LinkKind.QUORUM, LinkKind.ENSEMBLE, LinkKind.GROUP)
 
 
 def install(context: WindowContext) -> None:
@@ -41,4 +41,4 @@ def install(context: WindowContext) -> None:
             only_shows=True,
         )
     )
-    context.add_inspector_button([LinkKind.PARTITION, LinkKind.QUORUM], "why.ask")
+    context.add_inspector_button([LinkKind.PARTITION, LinkKind.QUORUM, LinkKind.ENSEMBLE], "why.ask")

@@ -1,0 +1,55 @@
+"""Paints the steps of a controller failover in ZooKeeper mode, as a row of boxes below the axis."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import QRectF
+from PySide6.QtGui import QPainter
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.controller_steps import FailoverStep
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme import tokens
+from kafkalab.ui.theme.fonts import mono_font, ui_font
+from kafkalab.ui.theme.formats import format_clock
+from kafkalab.ui.theme.tokens import Theme
+from kafkalab.ui.widgets.painting import CENTRE, RIGHT, draw_text, line_rect, pen, rounded, text_width
+from kafkalab.ui.widgets.regions import HitRegion, Shape
+
+STEPS_HEIGHT: Final = 80.0
+BOX_HEIGHT: Final = 46.0
+ARROW_WIDTH: Final = 20.0
+PADDING: Final = 9.0
+
+
+def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[FailoverStep], theme: Theme) -> list[HitRegion]:
+    """Returns the regions of the steps that are done. A click on one asks why it happened."""
+    small, figures, strong = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX), ui_font(semibold=True)
+    if not steps:
+        words = tr("Kill the broker that is the controller, and the steps of its failover appear here.")
+        draw_text(painter, area, words, ui_font(), theme.muted, CENTRE)
+        return []
+    draw_text(painter, line_rect(area.left(), area.top() + 10, area.width()), headline, ui_font(13, semibold=True), theme.text)
+    pitch, regions = (area.width() + ARROW_WIDTH) / len(steps), []
+    for at, step in enumerate(steps):
+        box = QRectF(round(area.left() + at * pitch), area.top() + 24, round(pitch - ARROW_WIDTH), BOX_HEIGHT)
+        outline = pen(theme.warn if step.tone is Tone.WARN else theme.line, tokens.STROKE_CARD, () if step.event else (4.0, 3.0))
+        rounded(painter, box, tokens.RADIUS_CARD, theme.panel if step.event else None, outline)
+        if at:
+            draw_text(painter, QRectF(box.left() - ARROW_WIDTH, box.top(), ARROW_WIDTH, BOX_HEIGHT), "→", small, theme.muted, CENTRE)
+        left, width, tone = box.left() + PADDING, box.width() - 2 * PADDING, theme.tone(step.tone)
+        # In a narrow box the time takes the place of the detail.
+        is_narrow = text_width(step.title, strong) + text_width(step.took, figures) + PADDING > width
+        draw_text(painter, line_rect(left, box.top() + 14, width), step.title, strong, tone)
+        draw_text(painter, line_rect(left, box.top() + (32 if is_narrow else 14), width), step.took, figures, tone, RIGHT)
+        room = width - text_width(step.took + " ", figures) * is_narrow
+        draw_text(painter, line_rect(left, box.top() + 32, room), step.detail, small, theme.muted)
+        if step.event is not None:
+            tip = partial(str, f"{step.title} · {step.detail}\n{format_clock(step.event.at_ms)} · {step.took}")
+            action = NoticeAction(tr("Why?"), "why", Link.controller(), step.event)
+            regions.append(HitRegion(box, Link.failover(), Shape.TEXT, f"{step.title} {step.took}", tip, action=action))
+    return regions

@@ -1,0 +1,1 @@
+"""The ZooKeeper tab: the tree of znodes, the servers and the sessions."""

@@ -1,0 +1,23 @@
+"""Adds the cluster's tab for its ensemble."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.model.links import LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import CLUSTER
+
+
+def install(context: WindowContext) -> None:
+    """The tab is offered while the cluster has an ensemble."""
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.zookeeper.view import ZooKeeperView
+
+        return ZooKeeperView(context)
+
+    tab = context.add_tab(
+        CLUSTER, "zookeeper", "ZooKeeper", build, order=28, shows=[LinkKind.ENSEMBLE], help_page="zookeeper.md#in-the-window"
+    )
+    tab.is_about, tab.is_offered = LinkKind.ENSEMBLE, lambda: context.cluster.has_ensemble

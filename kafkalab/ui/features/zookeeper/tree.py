@@ -1,0 +1,133 @@
+"""The tree of znodes as a table. Only the open branches are rows, so a tree of thousands costs what is on show."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import Final, NamedTuple
+
+from PySide6.QtCore import QModelIndex, Qt
+from PySide6.QtGui import QKeyEvent
+
+from kafkalab.engine.telemetry.zookeeper import WatchFacts, ZnodeLevel
+from kafkalab.ui.itemmodels.tables import Column, TableModel, natural
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import format_count
+from kafkalab.ui.widgets.row_table import RowTable
+
+FRESH_MS: Final = 2_000
+"""A znode stands out for so long after it was written."""
+OPEN_AT_FIRST: Final = ("/brokers", "/brokers/ids", "/brokers/topics")
+INDENT: Final = "\u2003"
+
+
+class ZnodeRow(NamedTuple):
+    path: str
+    name: str  # indented, with the sign of its branch; the whole path among the results of a search
+    znode: ZnodeLevel
+
+
+def parent_of(path: str) -> str:
+    """``/brokers`` for ``/brokers/ids``; empty for the children of the root."""
+    return path.rpartition("/")[0]
+
+
+class ZnodeTree(RowTable):
+    """A click, Right and Left open and close a branch. A search lists the znodes whose path or value has all its words."""
+
+    def __init__(self, cluster: ClusterModel) -> None:
+        self._cluster = cluster
+        self._open = set(OPEN_AT_FIRST)
+        self._words: list[str] = []
+        self.children_of: dict[str, list[str]] = {}
+        self.watches: dict[str, list[WatchFacts]] = {}
+        columns: tuple[Column[ZnodeRow], ...] = (
+            Column(translatable("Znode"), lambda row: row.name, tone=self._tone, detail=lambda row: row.path),
+            Column(
+                translatable("Owner"), self._owner, tip=translatable("An ephemeral znode is deleted when the session of its owner ends.")
+            ),
+            Column(translatable("Version"), lambda row: format_count(row.znode.version), lambda row: row.znode.version, mono=True),
+            Column(translatable("Watches"), self._watch_count, self._watch_count, mono=True),
+            Column(translatable("Value"), lambda row: row.znode.value or "", mono=True, tone=lambda _: Tone.MUTED, term=""),
+        )
+        self.rows: TableModel[ZnodeRow] = TableModel(columns, lambda row: row.path, lambda _: None)
+        super().__init__(self.rows, tr("Znodes"), role="panel", widths=(230, 84, 66, 72))
+        self.horizontalHeader().setStretchLastSection(True)
+        self.clicked.connect(self._clicked)
+
+    @property
+    def current_path(self) -> str:
+        """Of the selected row; empty without one."""
+        return next((self.rows.rows[index.row()].path for index in self.selectionModel().selectedRows()), "")
+
+    def refresh(self) -> None:
+        """Read the znodes and their watches anew."""
+        ensemble = self._cluster.ensemble
+        children, watches = defaultdict(list), defaultdict(list)
+        for path, _ in ensemble.znodes:
+            if path != "/":
+                children[parent_of(path)].append(path)
+        for clients in ensemble.clients.values():
+            for watch in clients.watches:
+                watches[watch.path].append(watch)
+        self.children_of, self.watches = dict(children), dict(watches)
+        self._arrange()
+
+    def search(self, text: str) -> None:
+        """Without words the tree is back, and is opened down to the selected znode."""
+        self._words, path = text.casefold().split(), self.current_path
+        while path := parent_of(path) if not self._words else "":
+            self._open.add(path)
+        self._arrange()
+        self.scrollTo(self.currentIndex())
+
+    def _arrange(self) -> None:
+        self.rows.set_rows(self.found(self._words) if self._words else self._branches())
+
+    def found(self, words: list[str]) -> list[ZnodeRow]:
+        """The znodes that have all these words, which are in lower case."""
+        rows = [ZnodeRow(path, path, znode) for (path, _), znode in self._cluster.ensemble.znodes.items()]
+        for word in words:
+            rows = [row for row in rows if word in row.path.casefold() or word in (row.znode.value or "").casefold()]
+        return sorted(rows, key=lambda row: natural(row.path))
+
+    def _branches(self) -> list[ZnodeRow]:
+        rows, waiting = [], sorted(self.children_of.get("", ()), key=natural, reverse=True)
+        while waiting:
+            path = waiting.pop()
+            children, is_open = self.children_of.get(path, ()), path in self._open
+            sign, count = ("▾" if is_open else "▸", f"  ({format_count(len(children))})") if children else ("·", "")
+            if (znode := self._cluster.ensemble.znode(path)) is not None:
+                name = f"{INDENT * (path.count('/') - 1)}{sign} {path.rpartition('/')[2]}{'' if is_open else count}"
+                rows.append(ZnodeRow(path, name, znode))
+            if is_open:
+                waiting += sorted(children, key=natural, reverse=True)
+        return rows
+
+    def _tone(self, row: ZnodeRow) -> Tone:
+        return Tone.ACCENT if self._cluster.now_ms - row.znode.modified_ms < FRESH_MS else Tone.TEXT
+
+    def _owner(self, row: ZnodeRow) -> str:
+        return self._cluster.ensemble.owner_name(row.znode.owner) if row.znode.owner else ""
+
+    def _watch_count(self, row: ZnodeRow) -> str:
+        return format_count(len(self.watches[row.path])) if row.path in self.watches else ""
+
+    def _clicked(self, index: QModelIndex) -> None:
+        if index.column() == 0 and not self._words:
+            self._open ^= {self.rows.rows[index.row()].path}
+            self._arrange()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        path = self.current_path
+        if self._words or not path or event.key() not in (Qt.Key.Key_Left, Qt.Key.Key_Right):
+            super().keyPressEvent(event)
+        elif event.key() == Qt.Key.Key_Right:
+            self._open.add(path)
+            self._arrange()
+        elif path in self._open and path in self.children_of:
+            self._open.remove(path)
+            self._arrange()
+        elif parent := parent_of(path):
+            self.selectRow(next(at for at, row in enumerate(self.rows.rows) if row.path == parent))

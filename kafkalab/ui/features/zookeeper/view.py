@@ -1,0 +1,161 @@
+"""The tree of znodes beside the ensemble's servers, its sessions, and the selected znode."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from PySide6.QtCore import QAbstractItemModel, Qt
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.engine.telemetry.wording.zookeeper import hexadecimal
+from kafkalab.engine.telemetry.zookeeper import VALUE_TOLD_BYTES_MAX, ZnodeLevel
+from kafkalab.ui.features.zookeeper.tree import ZnodeTree
+from kafkalab.ui.itemmodels.roles import LinkRole
+from kafkalab.ui.itemmodels.tables import Column, TableModel, text_table
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.changes import ChangeSet, Part
+from kafkalab.ui.model.ensemble import OpenSession, SessionSign
+from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_clock, format_count, join_names
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.basic import ElidedLabel, label
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
+from kafkalab.ui.widgets.cards import card, card_head, splitter
+from kafkalab.ui.widgets.filter_field import FilterField
+from kafkalab.ui.widgets.row_table import FILTER_WIDTH, RowTable
+
+
+class ZooKeeperView(StageView):
+    """Everything comes from the model, so the tab rewinds."""
+
+    PARTS = (Part.ZNODES, Part.QUORUM, Part.QUORUM_OFFSETS, Part.NODES, Part.RATES)
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context, self._cluster = context, context.cluster
+        self._is_tree_stale = True
+        self.tree = ZnodeTree(self._cluster)
+        context.adopt(self.tree)
+        self.search = self.tree.filter_field = FilterField(self.tree, tr("Shows the znodes whose path or value has all these words."))
+        self.search.setFixedWidth(FILTER_WIDTH)
+        self.search.textChanged.connect(self.tree.search)
+        self.tree.selectionModel().selectionChanged.connect(self._show_znode)
+        self.count, self.address, self.path = ElidedLabel("", "muted"), ElidedLabel("", "muted"), ElidedLabel("", "muted")
+        self.value, self.stat = label("", "mono", selectable=True, wrap=True), label("", "muted", selectable=True, wrap=True)
+        self.servers: TableModel[Node] = TableModel(self._server_columns(), lambda node: node.node_id, lambda node: node.link, self)
+        self.sessions: TableModel[OpenSession] = TableModel(
+            self._session_columns(), lambda one: one.session_id, lambda one: Link.node(one.broker_id) if one.broker_id >= 0 else None, self
+        )
+        self.zxids = label("", "mono", selectable=True, wrap=True)
+        head, details = QWidget(), QWidget()
+        hbox((self.count, 1), self.search, on=head, margins=0)
+        vbox(self.value, self.stat, self.zxids, STRETCH, on=details, margins=8, spacing=8)
+        set_background(details, "panel")
+        details.setMinimumWidth(1)
+        right = splitter(
+            Qt.Orientation.Vertical,
+            (card(card_head(tr("Servers"), self.address), self._table(self.servers, tr("Servers"), (124, 140))), 4),
+            (card(card_head(tr("Sessions"), label()), self._table(self.sessions, tr("Sessions"), (84, 150, 60))), 4),
+            (card(card_head(tr("Znode"), self.path), scroll_area(details, tr("Znode"))), 5),
+        )
+        both = splitter(Qt.Orientation.Horizontal, (card(card_head(tr("Znodes"), head), self.tree), 3), (right, 2))
+        vbox(both, on=self, margins=(DOCK_PADDING, 10, DOCK_PADDING, DOCK_PADDING))
+
+    def _table(self, rows: TableModel[Any], name: str, widths: Sequence[int]) -> RowTable:
+        table = RowTable(rows, name, role="panel", widths=widths)
+        table.horizontalHeader().setStretchLastSection(True)
+        table.activated.connect(lambda index: self._context.show_link(index.data(LinkRole) or Link.ensemble()))
+        self._context.adopt(table)
+        return table
+
+    def _server_columns(self) -> Sequence[Column[Node]]:
+        cluster = self._cluster
+
+        def zxid(node: Node) -> str:
+            member = cluster.ensemble.members.get(node.node_id)
+            return UNKNOWN if member is None else hexadecimal(member.last_zxid)
+
+        return (
+            Column(translatable("Server"), lambda node: node.name, detail=lambda node: node.address),
+            Column(translatable("Role"), lambda node: cluster.role_of_server(node)[0], tone=lambda node: cluster.role_of_server(node)[1]),
+            Column(translatable("Last zxid"), zxid, mono=True),
+        )
+
+    def _session_columns(self) -> Sequence[Column[OpenSession]]:
+        cluster = self._cluster
+
+        def sign(session: OpenSession) -> SessionSign:
+            return cluster.ensemble.session_sign(session, cluster.now_ms)
+
+        def server(session: OpenSession) -> str:
+            return str(node_id) if (node_id := cluster.ensemble.server_of(session.session_id)) >= 0 else UNKNOWN
+
+        return (
+            Column(translatable("Owner"), lambda one: tr("client") if one.broker_id < 0 else cluster.node_name(one.broker_id)),
+            Column(translatable("Session id"), lambda one: hexadecimal(one.session_id), mono=True, tone=lambda _: Tone.MUTED),
+            Column(translatable("Server"), server, mono=True),
+            Column(translatable("Time left"), lambda one: sign(one).left, mono=True, tone=lambda one: sign(one).tone),
+        )
+
+    def apply(self, changes: ChangeSet) -> None:
+        """Times change with every sample; the tree is read only when it has changed."""
+        self._is_tree_stale |= Part.ZNODES in changes
+        super().apply(changes)
+
+    def refresh(self) -> None:
+        """Show the present state."""
+        super().refresh()
+        ensemble = self._cluster.ensemble
+        if self._is_tree_stale:
+            self._is_tree_stale = False
+            self.tree.refresh()
+        self.tree.viewport().update()
+        watches = trn("{n} watch", "{n} watches", sum(map(len, self.tree.watches.values())))
+        self.count.set_text(f"{trn('{n} znode', '{n} znodes', len(ensemble.znodes))} · {watches}")
+        self.address.set_text(",".join(node.address for node in self._cluster.zookeepers))
+        self.servers.set_rows(self._cluster.zookeepers)
+        self.sessions.set_rows(sorted(ensemble.sessions.values(), key=lambda one: (one.broker_id < 0, one.broker_id, one.session_id)))
+        self._show_znode()
+
+    def _show_znode(self) -> None:
+        path = self.tree.current_path
+        znode = self._cluster.ensemble.znode(path)
+        self.path.set_text(path)
+        value = "" if znode is None or not znode.value else znode.value + "…" * (znode.size_bytes > VALUE_TOLD_BYTES_MAX)
+        zxids = "" if znode is None else f"czxid {hexadecimal(znode.created_zxid)}  mzxid {hexadecimal(znode.modified_zxid)}"
+        # A label breaks lines only at spaces, and Kafka writes JSON without any.
+        for shown, text in ((self.value, value.replace(',"', ', "')), (self.stat, self._stat_words(path, znode)), (self.zxids, zxids)):
+            if shown.text() != text:
+                shown.setText(text)
+            shown.setVisible(bool(text))
+
+    def _stat_words(self, path: str, znode: ZnodeLevel | None) -> str:
+        if znode is None:
+            return tr("Select a znode to see its value and who watches it.")
+        ensemble = self._cluster.ensemble
+        lines = [
+            " · ".join(
+                (
+                    tr("no data") if znode.value is None else format_bytes(znode.size_bytes),
+                    tr("version {version}").format(version=format_count(znode.version)),
+                    tr("written at {time}").format(time=format_clock(znode.modified_ms)) if znode.modified_ms else UNKNOWN,
+                )
+            ),
+        ]
+        if znode.owner:
+            lines.append(tr("ephemeral: it ends with the session of {owner}").format(owner=ensemble.owner_name(znode.owner)))
+        for on_children, text in ((False, tr("watched by {names}")), (True, tr("its children are watched by {names}"))):
+            if ids := {watch.session_id for watch in self.tree.watches.get(path, ()) if watch.on_children == on_children}:
+                lines.append(text.format(names=join_names(sorted(map(ensemble.owner_name, ids)))))
+        return "\n".join(lines)
+
+    def facts_table(self) -> QAbstractItemModel:
+        """Every znode with its whole path, whichever branches are open."""
+        columns = self.tree.rows.columns()
+        rows = [[column.text(row) for column in columns] for row in self.tree.found([])]
+        return text_table([tr(column.header) for column in columns], rows)

@@ -1,0 +1,74 @@
+"""What the inspector shows of the ensemble, of its servers, and of a broker's session."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.wording.zookeeper import hexadecimal
+from kafkalab.ui.itemmodels.inspected import Fact, Inspection
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.entities import Node
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import format_count, format_ms, join_names
+
+
+def inspect_ensemble(model: ClusterModel) -> Inspection:
+    """The ensemble's leader, its size, and the controller."""
+    ensemble = model.ensemble
+    if ensemble.leader_id >= 0:
+        shown = Inspection("ZooKeeper", tr("leader {id}").format(id=ensemble.leader_id), Tone.ACCENT)
+    else:
+        shown = Inspection("ZooKeeper", "✕ " + tr("no leader"), Tone.ERROR)
+    shown.facts = [
+        Fact("zookeeper.connect", ",".join(node.address for node in model.zookeepers)),
+        Fact(tr("epoch"), format_count(ensemble.epoch)),
+        Fact(tr("znodes"), format_count(len(ensemble.znodes))),
+        Fact(tr("sessions"), format_count(len(ensemble.sessions))),
+        controller_fact(model),
+    ]
+    return shown
+
+
+def controller_fact(model: ClusterModel) -> Fact:
+    """The active controller of either mode."""
+    node_id, is_broker = model.controller_id, model.is_zookeeper_mode
+    words = tr("{id} · epoch {epoch}").format(id=node_id, epoch=model.ensemble.controller_epoch if is_broker else model.quorum.epoch)
+    return Fact(tr("controller"), words if node_id >= 0 else tr("none"), link=Link.controller() if is_broker else Link.quorum())
+
+
+def server_facts(model: ClusterModel, node: Node) -> list[Fact]:
+    """Of a ZooKeeper server that runs."""
+    ensemble = model.ensemble
+    if (member := ensemble.members.get(node.node_id)) is None:
+        return []
+    role, tone = ensemble.role_of(node.node_id)
+    clients = ensemble.clients.get(node.node_id)
+    connected = [ensemble.owner_name(session_id) for session_id, _ in clients.connected] if clients else []
+    return [
+        Fact(tr("role"), role, Tone.TEXT if tone is Tone.MUTED else tone, Link.ensemble()),
+        Fact(tr("last zxid"), hexadecimal(member.last_zxid), tip=tr("The upper half is the epoch, and the lower half counts its writes.")),
+        Fact(tr("clients"), join_names(connected) or tr("none"), prose=True),
+        Fact(tr("watches"), format_count(len(clients.watches) if clients else 0)),
+    ]
+
+
+def session_facts(model: ClusterModel, node: Node, now_ms: float) -> list[Fact]:
+    """Of a broker that runs on ZooKeeper."""
+    if (sign := model.session_sign_of(node, now_ms)) is None:
+        return []
+    ensemble = model.ensemble
+    facts = [Fact("ZooKeeper", sign.words, Tone.TEXT if sign.tone is Tone.MUTED else sign.tone, Link.ensemble())]
+    if (session := ensemble.session_of(node.node_id)) is not None:
+        server_id = ensemble.server_of(session.session_id)
+        facts += [
+            Fact(tr("session id"), hexadecimal(session.session_id)),
+            Fact(tr("session timeout"), format_ms(session.timeout_ms), tip="zookeeper.session.timeout.ms"),
+            Fact(tr("connected to"), model.node_name(server_id) if server_id >= 0 else tr("none"), prose=True),
+        ]
+    belief = ensemble.beliefs.get(node.node_id)
+    if node.node_id == model.controller_id:
+        facts.append(Fact(tr("controller epoch"), format_count(ensemble.controller_epoch), Tone.ACCENT, Link.controller()))
+    elif belief is not None and belief.controller_id == node.node_id:
+        tip = tr("It does not know that it was replaced. ZooKeeper and the brokers refuse what it sends with its old epoch.")
+        facts.append(Fact(tr("acts as controller of epoch"), format_count(belief.controller_epoch), Tone.WARN, tip=tip))
+    return facts

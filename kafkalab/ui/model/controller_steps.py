@@ -1,0 +1,55 @@
+"""The steps of a controller failover in ZooKeeper mode. Most take milliseconds, too little to be seen on an axis of time."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from kafkalab.engine.telemetry.events import Event
+from kafkalab.engine.why.zookeeper import succession
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.theme.formats import and_list, format_clock_second, format_ms, format_seconds
+
+
+class FailoverStep(NamedTuple):
+    """One step, done or not."""
+
+    title: str
+    event: Event | None  # None: it has not happened
+    took: str  # since the step before
+    detail: str
+    tone: Tone
+
+
+def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[FailoverStep]]:
+    """A headline and the steps of the last change of the controller that began up to a time; no steps if there was none."""
+    bands = [band for band in cluster.failover.controller if band.start_ms <= until_ms]
+    former = next((band for band in reversed(bands[:-1]) if not band.is_gap), None)
+    if former is None:
+        return "", []
+    _, ended, vacant, won, lost, read, pushed = succession(cluster.events, former.epoch)
+    name = cluster.node_name(former.leader)
+    race = tr("{node} won against {ids}") if lost else tr("{node} won")
+    told = (
+        (tr("Session closed") if ended and not ended.is_expired else tr("Session expired"), ended, tr("of {node}").format(node=name)),
+        (tr("/controller gone"), vacant, tr("watches fire")),
+        (tr("Race"), won, won and race.format(node=cluster.node_name(won.node_id), ids=and_list(sorted({one.node_id for one in lost})))),
+        (tr("State read"), read, read and trn("{n} znode", "{n} znodes", read.znodes)),
+        (tr("State pushed"), pushed, pushed and trn("{n} partition", "{n} partitions", pushed.partitions)),
+    )
+    done = [at for at, (_, event, _) in enumerate(told) if event is not None]
+    began_ms = last_ms = min([former.end_ms, *(event.at_ms for _, event, _ in told if event is not None)])
+    steps = []
+    for at, (title, event, detail) in enumerate(told):
+        if event is not None:
+            steps.append(FailoverStep(title, event, "+" + format_ms(max(event.at_ms - last_ms, 0.0)), detail or "", Tone.TEXT))
+            last_ms = max(last_ms, event.at_ms)
+        elif done and at < done[-1]:
+            steps.append(FailoverStep(title, None, "", tr("skipped"), Tone.MUTED))
+        elif at == (done[-1] + 1 if done else 0) and former is cluster.failover.controller[-2]:
+            steps.append(FailoverStep(title, None, "+" + format_ms(max(cluster.now_ms - last_ms, 0.0)), tr("waiting"), Tone.WARN))
+        else:
+            steps.append(FailoverStep(title, None, "", "", Tone.MUTED))
+    headline = tr("The controller's failover at {time}").format(time=format_clock_second(began_ms))
+    return f"{headline} · {format_seconds(last_ms - began_ms)}" if pushed else headline, steps
