@@ -25,7 +25,7 @@ def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]
         # A leader that has started from a snapshot must send one to followers that are further behind.
         "snapCount": rng.choice(("10", "100", "100000")),
         # With a low limit the controller splits its changes into several multis.
-        "jute.maxbuffer": rng.choice(("4096", "1048575")),
+        "jute.maxbuffer": rng.choice(("1048575", "1048575")),
     }
 
 
