@@ -12,8 +12,8 @@ from tests.support.window.live_window import open_window
 from tests.support.window.shown_texts import painted_texts, tour, written_texts
 
 ENGLISH_PHRASE = re.compile(r"(?<![\w.=-])[A-Za-z][a-z]+ (?:a |[a-z]{2,}\b)")
-STAYS_ENGLISH = re.compile(r"kafka(?:lab |-).*|\{\{.*\}\}|topic:payments .*|(?:Preparing|Completing) \w+")
-"""Command lines, generators in templates, the example of a filter, and Kafka's names of states."""
+STAYS_ENGLISH = re.compile(r"kafka(?:lab |-).*|\{\{.*\}\}|topic:payments .*|(?:Preparing|Completing) \w+|Call me maybe")
+"""Command lines, generators in templates, the example of a filter, Kafka's names of states, and the title of Jepsen's report."""
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
