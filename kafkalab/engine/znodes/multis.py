@@ -17,6 +17,10 @@ from kafkalab.engine.zookeeper.wire import OpCode, ZkCode, ZkReply, ZkRequest, o
 
 MULTI_BYTES_MAX: Final = 128 * 1024
 """Well below jute.maxbuffer, because a server does nothing else while it applies a multi. A larger operation is sent alone."""
+MULTI_BYTES_MIN: Final = 1024
+LOSSES_MAX: Final = 8
+"""A server with a lower jute.maxbuffer only closes the connection. So a multi that is lost twice is halved, and one that cannot
+be halved fails after this many losses."""
 
 
 class FencedMultis:
@@ -32,6 +36,9 @@ class FencedMultis:
         self._fence = tuple(fence)
         self._on_failed = on_failed
         self._queue: deque[ZkRequest | Callable[[], None]] = deque()
+        self._bytes_max = MULTI_BYTES_MAX
+        self._in_doubt = 0
+        """How many operations at the head of the queue were part of a multi that may have been applied."""
         self._is_busy = False
         self._is_closed = False
 
@@ -57,30 +64,43 @@ class FencedMultis:
             batch: list[ZkRequest] = []
             size = 0
             while self._queue and isinstance(operation := self._queue[0], ZkRequest):
-                size += operation_size(operation) + len(self._client.chroot)
-                if batch and size > MULTI_BYTES_MAX:
+                size += self._size_of(operation)
+                if batch and size > self._bytes_max:
                     break
                 batch.append(operation)
                 self._queue.popleft()
             if batch:
                 self._is_busy = True
-                self._send(batch, is_repeated=False)
+                is_repeated, self._in_doubt = self._in_doubt > 0, max(0, self._in_doubt - len(batch))
+                self._send(batch, losses=int(is_repeated))
             elif callable(callback := self._queue.popleft()):
                 callback()
 
-    def _send(self, batch: list[ZkRequest], *, is_repeated: bool) -> None:
-        self._client.multi((*self._fence, *batch), partial(self._replied, batch, is_repeated))
+    def _size_of(self, operation: ZkRequest) -> int:
+        return operation_size(operation) + len(self._client.chroot)
 
-    def _replied(self, batch: list[ZkRequest], is_repeated: bool, reply: ZkReply) -> None:
+    def _send(self, batch: list[ZkRequest], losses: int) -> None:
+        size = sum(map(self._size_of, batch)) if losses > 1 else 0
+        if len(batch) > 1 and size > MULTI_BYTES_MIN:
+            self._bytes_max = max(MULTI_BYTES_MIN, size // 2)
+            self._in_doubt += len(batch)
+            self._queue.extendleft(reversed(batch))
+            self._finish(None)
+        elif losses >= LOSSES_MAX:
+            self._finish(f"{batch[0].path}: the connection was lost {losses} times; is jute.maxbuffer below {size} bytes?")
+        else:
+            self._client.multi((*self._fence, *batch), partial(self._replied, batch, losses))
+
+    def _replied(self, batch: list[ZkRequest], losses: int, reply: ZkReply) -> None:
         if not self._is_open:
             return
         if reply.error == ZkCode.CONNECTION_LOSS:
-            self._send(batch, is_repeated=True)
+            self._send(batch, losses + 1)
             return
         place = next((index for index, result in enumerate(reply.results) if result.error), 0)
         error = next((code.name for code in ZkCode if code == reply.failure), reply.failure)
         failure = f"{(*self._fence, *batch)[place].path}: {error}" if reply.failure else None
-        if failure is None or not is_repeated or place < len(self._fence):
+        if failure is None or not losses or place < len(self._fence):
             self._finish(failure)
             return
         last = {operation.path: operation for operation in batch if not operation.flags}
