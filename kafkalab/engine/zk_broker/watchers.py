@@ -6,11 +6,11 @@ import logging
 from collections.abc import Callable, Collection, Iterable
 
 from kafkalab.engine.common.time import Clock
-from kafkalab.engine.metadata.image import MetadataDelta
+from kafkalab.engine.metadata.image import CONFIG_BROKER, ConfigResource, MetadataDelta
 from kafkalab.engine.metadata.loader import MetadataLoader
 from kafkalab.engine.znodes import paths
 from kafkalab.engine.znodes.changes import ChangeFeed
-from kafkalab.engine.znodes.settings import acls_by_path, differences, entity_path, resource_path, token_path
+from kafkalab.engine.znodes.settings import acls_by_path, differences, entity_path, owner_of, resource_path, token_path
 from kafkalab.engine.znodes.tree import CopiedTree, TreeReading, read_tree
 from kafkalab.engine.zookeeper.client import ZooKeeperClient
 from kafkalab.engine.zookeeper.wire import ZkCode
@@ -73,6 +73,9 @@ class SettingsWatcher:
             records = differences(image, path, tree.data(path), acls)
             if records is None:
                 log.warning("The value of the znode %s cannot be read, and is ignored", path)
+            elif isinstance(owner := owner_of(path), ConfigResource) and owner.type == CONFIG_BROKER:
+                # Setting a key store to the same path again makes the broker reload the file.
+                delta.changed_configs.add(owner)
             for record in records or ():
                 image.replay(record, delta)
         if not delta.is_empty:
