@@ -34,6 +34,10 @@
       <translation>클러스터 시작</translation>
     </message>
     <message>
+      <source>Start ZooKeeper on other ports</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Start on port {port}</source>
       <translation>포트 {port}에서 시작</translation>
     </message>

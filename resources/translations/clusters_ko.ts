@@ -157,16 +157,30 @@
       <translation>브로커</translation>
     </message>
     <message>
+      <source>Metadata</source>
+      <translation>메타데이터</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} ZooKeeper nodes</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
       <source>Controllers</source>
       <translation>컨트롤러</translation>
     </message>
     <message>
-      <source>Port of broker 1</source>
-      <translation>브로커 1의 포트</translation>
+      <source>Port of ZooKeeper</source>
+      <translation type="unfinished" />
     </message>
     <message>
-      <source>any free port</source>
-      <translation>임의의 빈 포트</translation>
+      <source>The other ZooKeeper nodes take the next ports. 0 takes any free ports.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Port of broker 1</source>
+      <translation>브로커 1의 포트</translation>
     </message>
     <message>
       <source>The other brokers take the next ports. 0 takes any free ports.</source>
@@ -187,6 +201,10 @@
     <message>
       <source>Secure: TLS, users and ACLs</source>
       <translation>보안: TLS, 사용자, ACL</translation>
+    </message>
+    <message>
+      <source>any free port</source>
+      <translation>임의의 빈 포트</translation>
     </message>
     <message>
       <source>Edit attached cluster</source>

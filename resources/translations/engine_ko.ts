@@ -45,10 +45,6 @@
   <context>
     <name>kafkalab/engine/broker/apis/broker_heartbeat.py</name>
     <message>
-      <source>controlled shutdown</source>
-      <translation>정상 종료</translation>
-    </message>
-    <message>
       <source>broker {broker_id} lost a log directory</source>
       <translation>브로커 {broker_id}이(가) 로그 디렉터리를 잃음</translation>
     </message>
@@ -59,14 +55,6 @@
     <message>
       <source>broker {broker_id} requested it</source>
       <translation>브로커 {broker_id}의 요청</translation>
-    </message>
-    <message>
-      <source>broker {broker_id} was unfenced</source>
-      <translation>브로커 {broker_id} 펜싱 해제됨</translation>
-    </message>
-    <message>
-      <source>broker {broker_id} is shutting down</source>
-      <translation>브로커 {broker_id} 종료 중</translation>
     </message>
     <message>
       <source>broker {broker_id} shut down</source>
@@ -1011,6 +999,10 @@
   <context>
     <name>kafkalab/engine/cluster/broker_removal.py</name>
     <message>
+      <source>Node {node} belongs to the ZooKeeper ensemble, whose size is fixed.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Node {node} is a controller, and cannot be removed as a broker.</source>
       <translation>노드 {node}은(는) 컨트롤러이므로 브로커로서 제거할 수 없습니다.</translation>
     </message>
@@ -1025,6 +1017,10 @@
     <message>
       <source>The quorum has no leader.</source>
       <translation>쿼럼에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No broker is the controller.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Moving the replicas of broker {broker_id}</source>
@@ -1070,6 +1066,10 @@
     <message>
       <source>you</source>
       <translation>사용자</translation>
+    </message>
+    <message>
+      <source>ZooKeeper</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>clients</source>
@@ -1620,6 +1620,10 @@
       <translation>다른 프로그램이 {listener} 리스너용인 {host}의 포트 {port}을(를) 사용 중입니다. {reason}</translation>
     </message>
     <message>
+      <source>Port {port} on {host}, meant for ZooKeeper, is in use by another program. Start with --zookeeper-port {free}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>process {pid}</source>
       <translation>프로세스 {pid}</translation>
     </message>
@@ -1654,18 +1658,6 @@
   <context>
     <name>kafkalab/engine/cluster/health.py</name>
     <message>
-      <source>node</source>
-      <translation>노드</translation>
-    </message>
-    <message>
-      <source>no controller leads the quorum (epoch {epoch})</source>
-      <translation>쿼럼을 이끄는 컨트롤러 없음(에포크 {epoch})</translation>
-    </message>
-    <message>
-      <source>no broker is running</source>
-      <translation>실행 중인 브로커 없음</translation>
-    </message>
-    <message>
       <source>broker</source>
       <translation>브로커</translation>
     </message>
@@ -1680,6 +1672,38 @@
     <message>
       <source>controllers</source>
       <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>zookeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper nodes</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>node</source>
+      <translation>노드</translation>
+    </message>
+    <message>
+      <source>no broker is the controller (epoch {epoch})</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>no controller leads the quorum (epoch {epoch})</source>
+      <translation>쿼럼을 이끄는 컨트롤러 없음(에포크 {epoch})</translation>
+    </message>
+    <message>
+      <source>no broker is running</source>
+      <translation>실행 중인 브로커 없음</translation>
+    </message>
+    <message>
+      <source>no ZooKeeper node leads the ensemble</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper node {node_id} does not follow the leader</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>{left} of {count} {nodes} are left ({reason})</source>
@@ -1741,6 +1765,10 @@
       <translation>브로커 {node}을(를) 시작했지만 아직 서비스 중이 아닙니다. 리더가 있는 쿼럼이 필요합니다.</translation>
     </message>
     <message>
+      <source>Brokers cannot be removed during a migration. Finish it or roll it back first.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>The folder belongs to a single Apache Kafka node and has no place for another node's files.</source>
       <translation>Apache Kafka 노드 하나의 폴더이므로 다른 노드의 파일을 둘 수 없습니다.</translation>
     </message>
@@ -1763,6 +1791,10 @@
     <message>
       <source>Removing controller {node_id}</source>
       <translation>컨트롤러 {node_id} 제거</translation>
+    </message>
+    <message>
+      <source>Controllers cannot be added or removed while the cluster uses ZooKeeper.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The cluster was not started.</source>
@@ -1855,6 +1887,92 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/cluster/migration.py</name>
+    <message>
+      <source>A migration goes until one of {goals}, not {goal!r}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The migration is final: ZooKeeper no longer gets the changes of the metadata.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Another command is migrating or rolling back. Wait until it is done.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>All brokers must take part in a migration. Start the cluster with brokers {ids} too.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The migration cannot write to {path}: {error}. Mend that, and give the command again.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>another command has started or stopped its nodes</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>after {seconds:g} s, {reason}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the cluster was closed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The migration has stopped: {reason}. Give the command again to continue.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{role} {node_id} is {state}</source>
+      <translation>{role} {node_id} {state}</translation>
+    </message>
+    <message>
+      <source>controller {node_id} knows no leader of the quorum</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the controllers are in state {state}, not {awaited}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>no broker is the controller</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/cluster/migration_commands.py</name>
+    <message>
+      <source>Take the next step of the migration</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Migrate to KRaft</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Migrate to KRaft until {goal}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Moves the metadata from ZooKeeper to KRaft controllers while clients keep running. Each broker restarts twice.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Roll the migration back</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Returns brokers and metadata to ZooKeeper, with all changes since the copy, and deletes the KRaft controllers.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>This cluster runs on KRaft. A migration begins with a cluster on ZooKeeper (--zookeeper 3).</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/cluster/moves.py</name>
     <message>
       <source>The replicas are still moving after {seconds} s. The move continues; cancel-moves ends it.</source>
@@ -1908,6 +2026,10 @@
     <message>
       <source>A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.</source>
       <translation>속도는 1 바이트/초 이상이거나 0(제한 없음)이어야 합니다. 입력한 값: {rate:g}</translation>
+    </message>
+    <message>
+      <source>This cluster has no ZooKeeper.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>There is no node {node_id}; there are {ids}, and 'clients'.</source>
@@ -2106,6 +2228,25 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/cluster/plan/ensemble.py</name>
+    <message>
+      <source>A port for ZooKeeper needs an ensemble: add --zookeeper 1, 3 or 5.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The number of ZooKeeper nodes must be 1, 3 or 5, not {count}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Combined nodes belong to KRaft. With ZooKeeper, the brokers elect a controller among them.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The port of ZooKeeper was {port}; with {count} nodes it can be 0 (any free ports) to {limit}.</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/cluster/plan/layout.py</name>
     <message>
       <source>brokers</source>
@@ -2148,12 +2289,28 @@
       <translation>{path}의 클러스터에서 브로커 {ids}이(가) 제거되었습니다. 브로커 수를 늘려 시작하세요.</translation>
     </message>
     <message>
+      <source>Port {port} is meant for a broker and for ZooKeeper. Choose ports further apart.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>A cluster can have at most {count} controllers, including removed ones.</source>
       <translation>컨트롤러는 제거된 것을 포함해 최대 {count}개입니다.</translation>
     </message>
     <message>
       <source>A cluster can have at most {count} brokers, including removed ones.</source>
       <translation>브로커는 제거된 것을 포함해 최대 {count}개입니다.</translation>
+    </message>
+    <message>
+      <source>The data folder {path} holds a KRaft cluster, and no migration leads from KRaft to ZooKeeper: start it without --zookeeper, or choose another folder.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The data folder {path} holds a cluster on ZooKeeper: start it with --zookeeper {found}, or choose another folder. While it runs, the command migrate_to_kraft (the order migrate-to-kraft) moves it to KRaft.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The data folder {path} holds an ensemble of {found}, not {asked}. A start cannot change it: start with --zookeeper {found}, or choose another folder.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The data folder {path} holds a cluster whose controllers are {found}, not {asked}. A start cannot change its quorum: start it with {count} controllers, {mode}, or choose another folder.</source>
@@ -2446,6 +2603,14 @@
     <message>
       <source>One node that is both broker and controller. The lightest cluster to develop against.</source>
       <translation>브로커와 컨트롤러가 하나입니다. 개발용으로 가장 가볍습니다.</translation>
+    </message>
+    <message>
+      <source>ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Kafka before KRaft: three ZooKeeper nodes, and a broker as controller. Short timeouts.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Secure</source>
@@ -2748,8 +2913,20 @@
   <context>
     <name>kafkalab/engine/controller/brokers.py</name>
     <message>
+      <source>controlled shutdown</source>
+      <translation>정상 종료</translation>
+    </message>
+    <message>
       <source>broker {broker_id} was fenced</source>
       <translation>브로커 {broker_id} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} was unfenced</source>
+      <translation>브로커 {broker_id} 펜싱 해제됨</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} is shutting down</source>
+      <translation>브로커 {broker_id} 종료 중</translation>
     </message>
   </context>
   <context>
@@ -3865,10 +4042,6 @@
   <context>
     <name>kafkalab/engine/server/broker_cores.py</name>
     <message>
-      <source>the quorum that was asked is not that of cluster {cluster_id} (INCONSISTENT_CLUSTER_ID). {reason}</source>
-      <translation>요청을 받은 쿼럼은 클러스터 {cluster_id}의 쿼럼이 아닙니다(INCONSISTENT_CLUSTER_ID). {reason}</translation>
-    </message>
-    <message>
       <source>log directory {directory} failed and the node cannot do without it: {reason}</source>
       <translation>노드에 꼭 필요한 로그 디렉터리 {directory} 고장: {reason}</translation>
     </message>
@@ -3881,10 +4054,24 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/server/membership.py</name>
+    <message>
+      <source>the quorum that was asked is not that of cluster {cluster_id} (INCONSISTENT_CLUSTER_ID). {reason}</source>
+      <translation>요청을 받은 쿼럼은 클러스터 {cluster_id}의 쿼럼이 아닙니다(INCONSISTENT_CLUSTER_ID). {reason}</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/server/node.py</name>
     <message>
       <source>the metadata log in {path} cannot be used: {reason}</source>
       <translation>{path}의 메타데이터 로그를 사용할 수 없음: {reason}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/server/zookeeper/migration.py</name>
+    <message>
+      <source>a log directory has failed, which a broker in migration cannot report to the controllers</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -4263,6 +4450,111 @@
       <source>{name} on {node}: {n} old segments deleted, log start {log_start_offset}</source>
       <translation>
         <numerusform>{node}의 {name}: 오래된 세그먼트 {n}개 삭제됨, 로그 시작 {log_start_offset}</numerusform>
+      </translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/telemetry/wording/migration.py</name>
+    <message>
+      <source>start the KRaft controllers</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>restart broker {ids} with the migration flag</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>restart broker {ids} in KRaft mode</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>restart controller {ids} without the migration flag</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>stop ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>restart broker {ids} in ZooKeeper mode</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>hand the metadata back to ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>restart broker {ids} without the migration flag</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>remove the KRaft controllers</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>does not lead the quorum</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>waits until all controllers have the migration flag</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>waits until all brokers have registered</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>claims /controller in ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>copies the metadata from ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>brings ZooKeeper up to date</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>pushes the full state to brokers in ZooKeeper mode</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>writes each change to its log, then to ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>has handed the metadata back to ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{controller} {activity}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>migration: {step}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the metadata was copied from ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} topics</source>
+      <translation>
+        <numerusform>토픽 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} records</source>
+      <translation>
+        <numerusform>레코드 {n}개</numerusform>
       </translation>
     </message>
   </context>
@@ -4739,6 +5031,137 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/telemetry/wording/zookeeper.py</name>
+    <message>
+      <source>{name} looks for a leader</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} synchronizes</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} leads</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} follows {leader}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>followed by {ids}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{node} leads the ensemble, epoch {epoch}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>SNAP: it got the whole tree</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>TRUNC: it dropped proposals that were never committed</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>DIFF: it lacked {n} transactions</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>client {id}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>deleted with it: {paths}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} closed its ZooKeeper session</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper heard nothing for {time}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the ZooKeeper session of {name} expired</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} connected to ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} lost its connection to ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} learnt that its session has expired</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session {id}</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>/controller is gone</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the watch of {name} fired</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} is the controller, epoch {epoch}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>it was the first to create /controller</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} was faster</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} lost the race for /controller</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} znodes</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>{name} read the state from ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} brokers</source>
+      <translation>
+        <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{name} pushed the state to the brokers</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} is no longer the controller</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/why/entries.py</name>
     <message>
       <source>a client</source>
@@ -4881,6 +5304,10 @@
       <translation>{node}이(가) 응답하지 않은 이유를 설명하는 장애 기록이 없습니다.</translation>
     </message>
     <message>
+      <source>No session has ended: a client or the controller itself deleted /controller.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>How the partition lost its leader was not recorded.</source>
       <translation>파티션이 리더를 잃은 경위는 기록되지 않았습니다.</translation>
     </message>
@@ -4899,6 +5326,147 @@
     <message>
       <source>{member} is no longer a member of {group}</source>
       <translation>{member} 멤버가 {group} 그룹에서 빠짐</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zk_broker/election.py</name>
+    <message>
+      <source>/controller was deleted</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>another node holds /controller</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>/controller_epoch was changed</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zk_broker/liveness.py</name>
+    <message>
+      <source>its ZooKeeper session has ended</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>broker {broker_id} registered again</source>
+      <translation>브로커 {broker_id} 다시 등록됨</translation>
+    </message>
+    <message>
+      <source>broker {broker_id} was fenced</source>
+      <translation>브로커 {broker_id} 펜싱됨</translation>
+    </message>
+    <message>
+      <source>a new controller took over</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>broker {broker_id} lost a log directory</source>
+      <translation>브로커 {broker_id}이(가) 로그 디렉터리를 잃음</translation>
+    </message>
+    <message>
+      <source>a replica on broker {broker_id} is back</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zk_broker/outside_changes.py</name>
+    <message>
+      <source>its replicas were reassigned</source>
+      <translation>복제본 재할당됨</translation>
+    </message>
+    <message>
+      <source>a preferred election was requested</source>
+      <translation>선호 리더 선출 요청됨</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zk_broker/registration.py</name>
+    <message>
+      <source>Timed out waiting for a connection to ZooKeeper at {address}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Check zookeeper.connect.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{path} belongs to another session: a second broker has this id, or its former process has not expired yet</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper refuses to create {path} (error {code})</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zookeeper/zab/follower.py</name>
+    <message>
+      <source>leader {leader} has not answered in time</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the connection to leader {leader} was closed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>server {leader} does not lead</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>its history does not fit that of leader {leader}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>leader {leader} has sent a damaged proposal</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zookeeper/zab/leader.py</name>
+    <message>
+      <source>no majority has synchronized with it in time</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>no majority has answered within syncLimit</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the connections to its majority were closed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>server {server} has won another election</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>server {server} has accepted a higher epoch</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>server {server} has a newer history</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the zxids of its epoch are used up</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/zookeeper/zab/node.py</name>
+    <message>
+      <source>it has started</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the transaction log in {path} cannot be used: {reason}</source>
+      <translation type="unfinished" />
     </message>
   </context>
 </TS>

@@ -31,10 +31,6 @@
       <source>Length ms</source>
       <translation>길이(ms)</translation>
     </message>
-    <message>
-      <source>quorum</source>
-      <translation>쿼럼</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/failover/failover_view.py</name>
@@ -99,10 +95,6 @@
       <translation>리더 공백 없음</translation>
     </message>
     <message>
-      <source>quorum</source>
-      <translation>쿼럼</translation>
-    </message>
-    <message>
       <source>{first} – {last} of {total}</source>
       <translation>{first} – {last} / {total}</translation>
     </message>
@@ -125,8 +117,12 @@
       <translation>원인 보기</translation>
     </message>
     <message>
-      <source>controller {leader} · epoch {epoch}</source>
-      <translation>컨트롤러 {leader} · 에포크 {epoch}</translation>
+      <source>{id} · epoch {epoch}</source>
+      <translation>{id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
     </message>
     <message>
       <source>{tp}: acks=all waits</source>
@@ -147,22 +143,6 @@
     <message>
       <source>Click to give each its own row.</source>
       <translation>파티션별로 보려면 클릭하세요.</translation>
-    </message>
-    <message>
-      <source>broker {id}</source>
-      <translation>브로커 {id}</translation>
-    </message>
-    <message>
-      <source>the quorum</source>
-      <translation>쿼럼</translation>
-    </message>
-    <message>
-      <source>Controller {id}</source>
-      <translation>컨트롤러 {id}</translation>
-    </message>
-    <message>
-      <source>Broker {id}</source>
-      <translation>브로커 {id}</translation>
     </message>
     <message>
       <source>{what}: no leader</source>
@@ -271,6 +251,17 @@
     <message>
       <source>waits {seconds} s</source>
       <translation>{seconds}초째 대기</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/failover/step_boxes.py</name>
+    <message>
+      <source>Kill the broker that is the controller, and the steps of its failover appear here.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Why?</source>
+      <translation>원인 보기</translation>
     </message>
   </context>
 </TS>

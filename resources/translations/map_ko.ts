@@ -65,6 +65,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>ZooKeeper server</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>controller</source>
       <translation>컨트롤러</translation>
     </message>
@@ -83,6 +87,10 @@
     <message>
       <source>A chip shows its partition; a controller shows its id and high watermark.</source>
       <translation>칩에는 파티션 번호가, 컨트롤러에는 ID와 하이 워터마크가 표시됩니다.</translation>
+    </message>
+    <message>
+      <source>A chip shows its partition; a session shows its time left.</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -124,6 +132,12 @@
       <source>{n} brokers</source>
       <translation>
         <numerusform>브로커 {n}개</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} ZooKeeper servers</source>
+      <translation type="unfinished">
+        <numerusform />
       </translation>
     </message>
     <message numerus="yes">
@@ -171,6 +185,10 @@
     <message>
       <source>leads {leads} of {hosts}</source>
       <translation>{hosts}개 중 리더 {leads}개</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
     </message>
     <message>
       <source>{state}, epoch {epoch}, high watermark {high_watermark}</source>
@@ -506,12 +524,16 @@
       <translation>다음</translation>
     </message>
     <message>
-      <source>The hexagons are the controllers. They hold none of your records: they watch the brokers, and decide which of them leads each partition. The outlined one is active, and any others are ready to take over.</source>
-      <translation>육각형은 컨트롤러입니다. 레코드는 저장하지 않고, 브로커를 감시하며 각 파티션의 리더를 정합니다. 테두리가 진한 것이 활성 컨트롤러이고 나머지는 이어받을 준비를 하고 있습니다.</translation>
+      <source>The circles are ZooKeeper's servers. They hold none of your records, only the cluster's metadata, and each broker has a session with them. The broker with the crown is the controller: it decides which broker leads each partition.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>What is on the map</source>
       <translation>지도에 보이는 것</translation>
+    </message>
+    <message>
+      <source>The hexagons are the controllers. They hold none of your records: they watch the brokers, and decide which of them leads each partition. The outlined one is active, and any others are ready to take over.</source>
+      <translation>육각형은 컨트롤러입니다. 레코드는 저장하지 않고, 브로커를 감시하며 각 파티션의 리더를 정합니다. 테두리가 진한 것이 활성 컨트롤러이고 나머지는 이어받을 준비를 하고 있습니다.</translation>
     </message>
     <message>
       <source>Each row is a partition, and each band the time in which one broker led it. In a gap the partition had no leader, and its clients had to wait. Next restarts the broker.</source>
@@ -574,12 +596,28 @@ Words with a dotted line explain themselves when the pointer rests on them, and 
       <translation>{node} 강제 종료</translation>
     </message>
     <message>
-      <source>No heartbeat came, so the controller gave up on {node}. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>
-      <translation>하트비트가 오지 않아 컨트롤러가 {node}을(를) 제외했습니다. 별은 동기화되어 있던 복제본으로 옮겨졌고, 클라이언트는 스스로 따라갑니다.</translation>
+      <source>The session of {node} expired, and the controller saw its znode vanish. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The stars have moved</source>
       <translation>별이 옮겨졌습니다</translation>
+    </message>
+    <message>
+      <source>The partitions that it led can be neither read nor written. Nothing happens until its ZooKeeper session expires.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The broker is dead</source>
+      <translation>브로커가 죽었습니다</translation>
+    </message>
+    <message>
+      <source>Its card shows the time that the session has left.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No heartbeat came, so the controller gave up on {node}. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>
+      <translation>하트비트가 오지 않아 컨트롤러가 {node}을(를) 제외했습니다. 별은 동기화되어 있던 복제본으로 옮겨졌고, 클라이언트는 스스로 따라갑니다.</translation>
     </message>
     <message>
       <source>The partitions that it led can be neither read nor written. The controller does not know yet: it waits for a heartbeat.</source>
@@ -592,10 +630,6 @@ Words with a dotted line explain themselves when the pointer rests on them, and 
     <message>
       <source>It gives up after {setting}.</source>
       <translation>{setting}만큼 지나면 기다리기를 멈춥니다.</translation>
-    </message>
-    <message>
-      <source>The broker is dead</source>
-      <translation>브로커가 죽었습니다</translation>
     </message>
   </context>
 </TS>

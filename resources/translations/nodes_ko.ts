@@ -4,6 +4,10 @@
   <context>
     <name>kafkalab/ui/features/nodes/actions.py</name>
     <message>
+      <source>No broker is the controller.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>The quorum has no leader.</source>
       <translation>쿼럼에 리더가 없습니다.</translation>
     </message>
@@ -56,8 +60,8 @@
       <translation>다운된 노드 모두 재시작</translation>
     </message>
     <message>
-      <source>Controllers start first, so that brokers find a quorum.</source>
-      <translation>브로커가 쿼럼을 찾을 수 있도록 컨트롤러를 먼저 시작합니다.</translation>
+      <source>Brokers start last, so that they find a quorum.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>All nodes are running.</source>

@@ -44,8 +44,8 @@
       <translation>이동이 이미 완료되었습니다.</translation>
     </message>
     <message>
-      <source>The quorum has no leader. Restart controllers until a majority is running.</source>
-      <translation>쿼럼에 리더가 없습니다. 과반수가 실행될 때까지 컨트롤러를 재시작하세요.</translation>
+      <source>There is no active controller. The Cluster page says what it is waiting for.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Look in the timeline for the node that does not answer, restart it, and try again.</source>
@@ -1098,6 +1098,85 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/itemmodels/inspected_zookeeper.py</name>
+    <message>
+      <source>leader {id}</source>
+      <translation>리더 {id}</translation>
+    </message>
+    <message>
+      <source>no leader</source>
+      <translation>리더 없음</translation>
+    </message>
+    <message>
+      <source>epoch</source>
+      <translation>에포크</translation>
+    </message>
+    <message>
+      <source>znodes</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>sessions</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{id} · epoch {epoch}</source>
+      <translation>{id} · 에포크 {epoch}</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>none</source>
+      <translation>없음</translation>
+    </message>
+    <message>
+      <source>role</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>last zxid</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The upper half is the epoch, and the lower half counts its writes.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>clients</source>
+      <translation>클라이언트</translation>
+    </message>
+    <message>
+      <source>watches</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session id</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session timeout</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>connected to</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>controller epoch</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>It does not know that it was replaced. ZooKeeper and the brokers refuse what it sends with its old epoch.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>acts as controller of epoch</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/itemmodels/inspection.py</name>
     <message>
       <source>cluster</source>
@@ -1138,18 +1217,6 @@
     <message>
       <source>clients</source>
       <translation>클라이언트</translation>
-    </message>
-    <message>
-      <source>controller</source>
-      <translation>컨트롤러</translation>
-    </message>
-    <message>
-      <source>{id} · epoch {epoch}</source>
-      <translation>{id} · 에포크 {epoch}</translation>
-    </message>
-    <message>
-      <source>none</source>
-      <translation>없음</translation>
     </message>
     <message>
       <source>Injected faults</source>
@@ -1227,6 +1294,14 @@
     <message>
       <source>active</source>
       <translation>활성</translation>
+    </message>
+    <message>
+      <source>leader</source>
+      <translation>리더</translation>
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
     </message>
     <message>
       <source>{state} {ago}</source>
@@ -1328,6 +1403,14 @@
     <message>
       <source>The leader of the quorum</source>
       <translation>쿼럼의 리더</translation>
+    </message>
+    <message>
+      <source>The controller</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The leader of the ensemble</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>{node} answered {api} of {client} with {error}</source>
@@ -1540,10 +1623,6 @@
       <translation>상태</translation>
     </message>
     <message>
-      <source>quorum</source>
-      <translation>쿼럼</translation>
-    </message>
-    <message>
       <source>leader</source>
       <translation>리더</translation>
     </message>
@@ -1668,6 +1747,73 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/controller_steps.py</name>
+    <message>
+      <source>{node} won against {ids}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{node} won</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Session closed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Session expired</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>of {node}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>/controller gone</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>watches fire</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Race</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>State read</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} znodes</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>State pushed</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} partitions</source>
+      <translation>
+        <numerusform>파티션 {n}개</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>skipped</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>waiting</source>
+      <translation>대기 중</translation>
+    </message>
+    <message>
+      <source>The controller's failover at {time}</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/elections.py</name>
     <message>
       <source>in sync</source>
@@ -1745,7 +1891,62 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/ensemble.py</name>
+    <message>
+      <source>looking for a leader</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>synchronizing</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>following</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>leading</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>leading · epoch {epoch}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>▲ {state} in epoch {epoch}</source>
+      <translation>▲ 에포크 {epoch}의 {state}</translation>
+    </message>
+    <message>
+      <source>no session</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session on hold</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>expires in {time}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>session {time}</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/entities.py</name>
+    <message>
+      <source>ZooKeeper {id}</source>
+      <translation type="unfinished" />
+    </message>
     <message>
       <source>node {id}</source>
       <translation>노드 {id}</translation>
@@ -2028,6 +2229,38 @@
   </context>
   <context>
     <name>kafkalab/ui/model/failover.py</name>
+    <message>
+      <source>the ensemble</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper {id}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>controller</source>
+      <translation>컨트롤러</translation>
+    </message>
+    <message>
+      <source>the cluster</source>
+      <translation>클러스터</translation>
+    </message>
+    <message>
+      <source>broker {id}</source>
+      <translation>브로커 {id}</translation>
+    </message>
+    <message>
+      <source>quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>the quorum</source>
+      <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>controller {id}</source>
+      <translation>컨트롤러 {id}</translation>
+    </message>
     <message numerus="yes">
       <source>{n} elections</source>
       <translation>
@@ -2096,6 +2329,14 @@
     <message>
       <source>nodes {ids}</source>
       <translation>노드 {ids}</translation>
+    </message>
+    <message>
+      <source>ZooKeeper {id}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper {ids}</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -2215,6 +2456,18 @@
     <message>
       <source>Healthy</source>
       <translation>정상</translation>
+    </message>
+    <message>
+      <source>No ZooKeeper quorum</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No controller</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Degraded · {node} has no session</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>{state} · this machine is too busy</source>
@@ -2461,6 +2714,14 @@
   <context>
     <name>kafkalab/ui/model/notice.py</name>
     <message>
+      <source>No controller leads the quorum.</source>
+      <translation>쿼럼에 리더가 없습니다.</translation>
+    </message>
+    <message>
+      <source>No controller leads the quorum and no broker is up: nothing can be read or written.</source>
+      <translation>쿼럼에 리더가 없고 실행 중인 브로커도 없어 읽거나 쓸 수 없습니다.</translation>
+    </message>
+    <message>
       <source>{names} cannot finish starting without an active controller.</source>
       <translation>{names}: 활성 컨트롤러가 없어 시작을 마칠 수 없습니다.</translation>
     </message>
@@ -2496,6 +2757,40 @@
       <source>{count} of {n} controllers still form a quorum.</source>
       <translation>
         <numerusform>컨트롤러 {n}개 중 {count}개가 쿼럼을 유지합니다.</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>{count} of {total} ZooKeeper servers still form a quorum.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper needs {needed} of its {total} servers.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ZooKeeper has no leader.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Broker {id} holds /controller until its session expires.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No broker can become the controller while /controller exists.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No broker is the controller.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No broker is up: nothing can be read or written.</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{nodes} will be fenced when their sessions expire.</source>
+      <translation type="unfinished">
+        <numerusform />
       </translation>
     </message>
     <message>
@@ -2619,14 +2914,6 @@
       </translation>
     </message>
     <message>
-      <source>No controller leads the quorum.</source>
-      <translation>쿼럼에 리더가 없습니다.</translation>
-    </message>
-    <message>
-      <source>No controller leads the quorum and no broker is up: nothing can be read or written.</source>
-      <translation>쿼럼에 리더가 없고 실행 중인 브로커도 없어 읽거나 쓸 수 없습니다.</translation>
-    </message>
-    <message>
       <source>acks=all writes to the others wait</source>
       <translation>나머지 파티션의 acks=all 쓰기는 대기합니다</translation>
     </message>
@@ -2653,6 +2940,10 @@
     <message>
       <source>Brokers {ids}</source>
       <translation>브로커 {ids}</translation>
+    </message>
+    <message>
+      <source>ZooKeeper {ids}</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Controllers {ids}</source>
@@ -2994,12 +3285,6 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} acknowledged records that the leader lacks</source>
-      <translation>
-        <numerusform>확인 응답했지만 리더에 없는 레코드 {n}개</numerusform>
-      </translation>
-    </message>
-    <message numerus="yes">
       <source>{n} acknowledged records were lost</source>
       <translation>
         <numerusform>확인 응답한 레코드 {n}개가 유실됨</numerusform>
@@ -3008,6 +3293,12 @@
     <message>
       <source>truncated at {time}</source>
       <translation>{time}에 잘림</translation>
+    </message>
+    <message numerus="yes">
+      <source>{n} acknowledged records that the leader lacks</source>
+      <translation>
+        <numerusform>확인 응답했지만 리더에 없는 레코드 {n}개</numerusform>
+      </translation>
     </message>
   </context>
   <context>
@@ -3132,6 +3423,14 @@
     <message>
       <source>waits for a quorum</source>
       <translation>쿼럼을 기다리는 중</translation>
+    </message>
+    <message>
+      <source>cannot reach ZooKeeper</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>waits for its old session to expire</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>cannot reach the controller</source>
@@ -3378,6 +3677,10 @@
     <message>
       <source>No quorum</source>
       <translation>쿼럼 없음</translation>
+    </message>
+    <message>
+      <source>No controller</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
