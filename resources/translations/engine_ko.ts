@@ -5332,22 +5332,22 @@
     <name>kafkalab/engine/zk_broker/election.py</name>
     <message>
       <source>/controller was deleted</source>
-      <translation type="unfinished" />
+      <translation>/controller가 삭제됨</translation>
     </message>
     <message>
       <source>another node holds /controller</source>
-      <translation type="unfinished" />
+      <translation>다른 노드가 /controller를 가지고 있음</translation>
     </message>
     <message>
       <source>/controller_epoch was changed</source>
-      <translation type="unfinished" />
+      <translation>/controller_epoch가 변경됨</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/engine/zk_broker/liveness.py</name>
     <message>
       <source>its ZooKeeper session has ended</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 세션이 끝남</translation>
     </message>
     <message>
       <source>broker {broker_id} registered again</source>
@@ -5359,7 +5359,7 @@
     </message>
     <message>
       <source>a new controller took over</source>
-      <translation type="unfinished" />
+      <translation>새 컨트롤러가 이어받음</translation>
     </message>
     <message>
       <source>broker {broker_id} lost a log directory</source>
@@ -5367,7 +5367,7 @@
     </message>
     <message>
       <source>a replica on broker {broker_id} is back</source>
-      <translation type="unfinished" />
+      <translation>브로커 {broker_id}의 레플리카가 복구됨</translation>
     </message>
   </context>
   <context>
