@@ -22,6 +22,11 @@ if TYPE_CHECKING:
 OPENED: Final = -1
 CLOSED: Final = -2
 """In place of the API key in the rows of a connection."""
+ZOOKEEPER_KEY: Final = 1_000
+"""A request to ZooKeeper has this plus its opcode in place of the API key."""
+ZOOKEEPER_EVENT: Final = ZOOKEEPER_KEY
+"""The notification of a watch, which is a response without a request. ZooKeeper gives it the opcode 0."""
+ZOOKEEPER_PREFIX: Final = "zk."
 CHUNK_ROWS_MAX: Final = 128
 
 
@@ -41,6 +46,7 @@ class CapturedConnection(NamedTuple):
     peer_node_id: int  # -1: a client
     opened_ms: float  # on the monotonic clock
     wall_offset_ms: float  # this machine's wall clock minus the monotonic clock
+    is_zookeeper: bool = False  # it speaks ZooKeeper's protocol, not Kafka's
 
 
 class Rare(NamedTuple):
@@ -56,6 +62,7 @@ class Rare(NamedTuple):
     rule: tuple[Any, ...] = ()
     detail: str = ""
     duplicates: tuple[tuple[str, int, int], ...] = ()  # topic, partition and the offset of the earlier batch; -1: not appended again
+    paths: tuple[str, ...] = ()  # of znodes
 
 
 PackedRow = tuple[int, int, int, int, float, float, float, float, bytes, bytes, int, tuple[str, ...], tuple[Any, ...]]

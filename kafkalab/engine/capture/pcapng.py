@@ -1,7 +1,7 @@
 """Writes rows as the TCP packets that would have carried them (pcapng, draft-ietf-opsawg-pcapng).
 
 Wireshark takes a connection for Kafka only on port 9092, so node *n* is written as ``127.9.0.n:9092``; each packet's comment has the
-real address. Checksums are zero, which Wireshark does not check by default. A batch that was cut is left out, since it could not
+real address. A ZooKeeper server gets port 2181. Checksums are zero, which Wireshark does not check by default. A batch that was cut is left out, since it could not
 be dissected.
 """
 
@@ -23,6 +23,7 @@ from kafkalab.engine.telemetry.ring import ClosingCause
 from kafkalab.engine.telemetry.wording.voice import Voice
 
 KAFKA_PORT: Final = 9092
+ZOOKEEPER_PORT: Final = 2181
 SEGMENT_BYTES_MAX: Final = 65_000
 COMMENT_BYTES_MAX: Final = 1_000
 _NODES: Final = int(IPv4Address("127.9.0.0"))
@@ -97,7 +98,8 @@ def _packet(segment: _TcpSegment, payload: bytes, sequence: int, acknowledged: i
         client_address = IPv4Address(host)
     except ValueError:
         client_address = _LOOPBACK
-    ends = [(client_address.packed, int(port)), (IPv4Address(_NODES + connection.node_id % (1 << 16)).packed, KAFKA_PORT)]
+    node_port = ZOOKEEPER_PORT if connection.is_zookeeper else KAFKA_PORT
+    ends = [(client_address.packed, int(port)), (IPv4Address(_NODES + connection.node_id % (1 << 16)).packed, node_port)]
     (source, source_port), (target, target_port) = reversed(ends) if segment.from_node else ends
     ip = (0x45, 0, _IP_AND_TCP.size + len(payload), 0, 0x4000, 64, 6, 0, source, target)
     tcp = (

@@ -14,8 +14,9 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any, Final, NamedTuple
 
+from kafkalab.engine.capture.packing import ZOOKEEPER_PREFIX
 from kafkalab.engine.capture.partitions import partitions_of
-from kafkalab.engine.capture.row import UNFINISHED, Row
+from kafkalab.engine.capture.row import UNFINISHED, Row, zookeeper_names
 from kafkalab.engine.capture.spans import layout_of
 from kafkalab.engine.capture.wording import errors_of
 from kafkalab.engine.common.errors import Errors
@@ -49,6 +50,7 @@ STATES: Final[dict[str, Test]] = {
 _NAMES: Final[dict[str, Callable[[Row], tuple[str, ...]]]] = {
     "client": lambda row: (row.origin.connection.client_id,),
     "topic": operator.attrgetter("topics"),
+    "path": operator.attrgetter("paths"),
     "group": operator.attrgetter("concerned_groups"),
     "transaction": lambda row: (row.transactional_id,) if row.transactional_id else (),
     "user": lambda row: (row.origin.connection.principal.partition(":")[2],),
@@ -153,6 +155,20 @@ def _matcher(pattern: str) -> Callable[[str], bool]:
     return matches
 
 
+def api_keys_named(pattern: str) -> set[int]:
+    """The numbers that rows have for an API, or for all that match a pattern. Those of ZooKeeper begin with ``zk.``.
+
+    :raises UnknownName: when there is none.
+    """
+    matches, of_zookeeper = _matcher(pattern.lower()), pattern.lower().startswith(ZOOKEEPER_PREFIX)
+    keys = {name: number for number, name in zookeeper_names()[0].items()} if of_zookeeper else _API_KEYS
+    found = {number for name, number in keys.items() if matches(name.lower())}
+    if of_zookeeper and not found:
+        complaint = translatable("There is no API '{name}'. The nearest is {nearest}.")
+        raise UnknownName(complaint.format(name=pattern, nearest=nearest(pattern, keys)))
+    return found or {int(api_named(pattern))}
+
+
 def _term(key: str, sign: str, value: str) -> _Term:
     key = "broker" if key.lower() == "node" else key.lower() if key.lower() in KEYS else key
     if not key:
@@ -169,8 +185,7 @@ def _term(key: str, sign: str, value: str) -> _Term:
         has_match = cache(lambda names: any(map(matches, names)))
         return _Term(lambda row: has_match(names_of(row)), key)
     if key == "api":
-        matches = _matcher(value.lower())
-        api_keys = {number for name, number in _API_KEYS.items() if matches(name.lower())} or {int(api_named(value))}
+        api_keys = api_keys_named(value)
         return _Term(lambda row: row.api_key in api_keys, key)
     if key == "is":
         if value.lower() not in STATES:
@@ -183,6 +198,8 @@ def _word(word: str) -> _Term:
     """The name of an API, or else a part of any name in the row."""
     if any(word.lower().replace("_", "") == name.lower() for name in _API_KEYS):
         return _term("api", "=", word)
+    if word.lower().startswith(ZOOKEEPER_PREFIX) and word.lower() in map(str.lower, zookeeper_names()[0].values()):
+        return _term("api", "=", word)
     if word.lower() == "connection":
         return _Term(STATES["connection"], "api")
     matches = _matcher(f"*{word.lower()}*")
@@ -194,9 +211,13 @@ def _word(word: str) -> _Term:
             matches(name.lower()) for name in (client_id, api, Errors.name_of(error_code) if error_code else "", *topics, *groups, other)
         )
 
-    return _Term(
-        lambda row: has_word(row.origin.connection.client_id, row.api_key, row.error_code, row.topics, row.groups, row.transactional_id)
-    )
+    def test(row: Row) -> bool:
+        connection = row.origin.connection
+        if connection.is_zookeeper:
+            return any(matches(name.lower()) for name in (connection.client_id, row.api, row.error, *row.paths))
+        return has_word(connection.client_id, row.api_key, row.error_code, row.topics, row.groups, row.transactional_id)
+
+    return _Term(test)
 
 
 def _number(key: str, text: str) -> float:
@@ -210,10 +231,18 @@ def _number(key: str, text: str) -> float:
 def _error(name: str) -> _Term:
     if name.lower() in ("any", "*"):
         return _Term(operator.attrgetter("error_code"), "error")
-    code = int(error_named(name))
+    try:
+        code = int(error_named(name))
+    except UnknownName:
+        if name.upper() not in zookeeper_names()[1].values():
+            raise
+        return _Term(lambda row: row.error == name.upper(), "error")
     if not code:
         return _Term(lambda row: row.api_key >= 0 and not row.error_code, "error")
-    return _Term(lambda row: row.error_code and (row.error_code == code or any(one.code == code for one in errors_of(row))), "error")
+    return _Term(
+        lambda row: row.error_code and not row.is_zookeeper and (row.error_code == code or any(one.code == code for one in errors_of(row))),
+        "error",
+    )
 
 
 def _record(text: bytes) -> _Term:
@@ -298,7 +327,7 @@ def _leaves(layout: Layout) -> Iterator[tuple[str, tuple[str, ...]]]:
 
 @cache
 def _paths(api_key: int, version: int, is_response: bool, name: str) -> list[tuple[str, ...]]:
-    if api_key < 0 or version > API_SPECS[api_key].max_version:
+    if api_key not in API_SPECS or version > API_SPECS[api_key].max_version:
         return []
     return [path for leaf, path in _leaves(layout_of(api_key, version, is_response=is_response)) if leaf == name]
 

@@ -6,11 +6,11 @@ import copy
 import uuid
 from collections.abc import Callable, Mapping
 from types import MappingProxyType
-from typing import Any, Final, Literal, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, Literal, NamedTuple
 
 from kafkalab.engine.capture.fields import MessageFields, fields_of
 from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
-from kafkalab.engine.capture.packing import CLOSED, OPENED, CapturedConnection, PackedRow, Rare
+from kafkalab.engine.capture.packing import CLOSED, OPENED, ZOOKEEPER_EVENT, CapturedConnection, PackedRow, Rare
 from kafkalab.engine.capture.spans import FieldSpan, layout_of, read_spans
 from kafkalab.engine.capture.subjects import topic_name
 from kafkalab.engine.common.errors import Errors
@@ -19,10 +19,21 @@ from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.ring import IDLE_KIND, ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import AppliedRule
 
+if TYPE_CHECKING:
+    from kafkalab.engine.capture.zookeeper import ZkMessage
+
 UNFINISHED: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.SENDING})
 _CLIENT_ID_AT: Final = 8
 _NOTHING_RARE: Final = Rare()
 _API_NAMES: Final = {int(key): spec.name for key, spec in API_SPECS.items()}
+
+
+def zookeeper_names() -> tuple[Mapping[int, str], Mapping[int, str]]:
+    """The names of ZooKeeper's requests and of its errors, by their numbers in rows."""
+    # Imported here, so that a KRaft cluster loads nothing of ZooKeeper.
+    from kafkalab.engine.capture.zookeeper import API_NAMES, ERROR_NAMES
+
+    return API_NAMES, ERROR_NAMES
 
 
 class RowOrigin(NamedTuple):
@@ -107,8 +118,8 @@ class Row:
         self._rare = Rare(*rare) if rare else _NOTHING_RARE
 
     def __repr__(self) -> str:
-        what = f"{self.api} v{self.version}" if self.api else f"connection {self.kind}"
-        facts = [*self.groups, *self.topics, self.error, self.delivery if self.api else "", self.cause]
+        what = self.title or f"connection {self.kind}"
+        facts = [*self.groups, *(self.paths or self.topics), self.error, self.delivery if self.api else "", self.cause]
         return f"<{what} of {self.client_id!r} at node {self.node_id}: {' '.join(filter(None, facts))}>"
 
     # --- known without decoding ------------------------------------------------------------------
@@ -125,8 +136,23 @@ class Row:
 
     @property
     def api(self) -> str:
-        """As Kafka spells it, such as ``OffsetCommit``; empty for the row of a connection."""
-        return _API_NAMES.get(self.api_key, "")
+        """As Kafka spells it, such as ``OffsetCommit``, or ZooKeeper, as ``zk.getData``; empty for the row of a connection."""
+        return (zookeeper_names()[0] if self.is_zookeeper else _API_NAMES).get(self.api_key, "")
+
+    @property
+    def title(self) -> str:
+        """The API with its version, which ZooKeeper's do not have."""
+        return f"{self.api} v{self.version}" if self.api_key >= 0 and not self.is_zookeeper else self.api
+
+    @property
+    def is_zookeeper(self) -> bool:
+        """Whether it is of a connection to a ZooKeeper server."""
+        return self.origin.connection.is_zookeeper
+
+    @property
+    def paths(self) -> tuple[str, ...]:
+        """The first znodes that a request to ZooKeeper names."""
+        return self._rare.paths
 
     @property
     def connection(self) -> CapturedConnection:
@@ -190,7 +216,9 @@ class Row:
     @property
     def error(self) -> str:
         """The name of the first error in the response; empty if it has none."""
-        return Errors.name_of(self.error_code) if self.error_code else ""
+        if not self.error_code:
+            return ""
+        return zookeeper_names()[1].get(self.error_code, str(self.error_code)) if self.is_zookeeper else Errors.name_of(self.error_code)
 
     @property
     def groups(self) -> tuple[str, ...]:
@@ -234,7 +262,7 @@ class Row:
 
     @property
     def request_frame(self) -> KeptFrame | None:
-        if self.api_key < 0:
+        if self.api_key < 0 or self.api_key == ZOOKEEPER_EVENT:
             return None
         gaps = self._rare.request_gaps
         return KeptFrame(KeptFrame(self._request, gaps).size.to_bytes(SIZE_BYTES) + self._request, gaps)
@@ -246,7 +274,11 @@ class Row:
     @property
     def request_size(self) -> int:
         """The bytes on the wire."""
-        return 0 if self.api_key < 0 else SIZE_BYTES + KeptFrame(self._request, self._rare.request_gaps).size
+        return (
+            0
+            if self.api_key < 0 or self.api_key == ZOOKEEPER_EVENT
+            else SIZE_BYTES + KeptFrame(self._request, self._rare.request_gaps).size
+        )
 
     @property
     def response_size(self) -> int:
@@ -304,6 +336,8 @@ class Row:
         if frame is None:
             return None
         whole, version = restore(frame), self.version
+        if self.is_zookeeper:
+            return Message(frame, whole, version, frame.size, None)
         is_served = version <= API_SPECS[self.api_key].max_version
         if is_response and not is_served:
             # An ApiVersions request that is too new is answered in version 0.
@@ -320,6 +354,13 @@ class Row:
             pass
         return Message(frame, whole, version, body_at, decoded)
 
+    def zookeeper_message(self, *, is_response: bool) -> ZkMessage | None:
+        """The request to ZooKeeper or its response, which Kafka's codec does not decode; None if there is none."""
+        from kafkalab.engine.capture.zookeeper import ZkMessage
+
+        frame = self.response_frame if is_response else self.request_frame
+        return None if frame is None else ZkMessage(self.api_key, frame, is_response=is_response)
+
     def spans(self, message: Message, *, is_response: bool) -> list[FieldSpan]:
         """The fields of one of its messages with their places."""
         if message.decoded is None:
@@ -328,6 +369,9 @@ class Row:
         return read_spans(layout, message.decoded, message.whole, message.body_at)[0]
 
     def _fields(self, *, is_response: bool) -> MessageFields | None:
+        if self.is_zookeeper:
+            read = self.zookeeper_message(is_response=is_response)
+            return None if read is None else read.fields
         message = self.message(is_response=is_response)
         if message is None or message.decoded is None:
             return None

@@ -62,14 +62,24 @@ _TITLE_FIELDS: Final = (*NAME_FIELDS, "topic_id", "index", "partition", "partiti
 
 def request_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's request, beginning with its header."""
-    message = row.message(is_response=False)
-    return [] if message is None else _TreeBuilder(row, message, say, is_response=False).nodes()
+    return _tree(row, say, is_response=False)
 
 
 def response_tree(row: Row, say: Voice) -> list[FieldNode]:
     """The fields of a row's response; empty if it has none."""
-    message = row.message(is_response=True)
-    return [] if message is None else _TreeBuilder(row, message, say, is_response=True).nodes()
+    return _tree(row, say, is_response=True)
+
+
+def _tree(row: Row, say: Voice, *, is_response: bool) -> list[FieldNode]:
+    message = row.message(is_response=is_response)
+    if message is None:
+        return []
+    if not row.is_zookeeper or (read := row.zookeeper_message(is_response=is_response)) is None:
+        return _TreeBuilder(row, message, say, is_response=is_response).nodes()
+    if read.is_whole:
+        return read.nodes
+    why = say.tr("not kept") if message.frame.gaps else say.tr("not readable")
+    return [*read.nodes, FieldNode("…", "", why, read.nodes[-1].end if read.nodes else 0, len(message.whole))]
 
 
 class _TreeBuilder:

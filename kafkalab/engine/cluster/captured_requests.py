@@ -59,20 +59,21 @@ class CapturedRequests:
     ) -> list[Row]:
         """The captured requests that match all arguments, oldest first, including those that still wait for their answers.
 
-        :param api: such as ``Produce``.
+        :param api: such as ``Produce`` or ``zk.getData``.
         :param client: a client id.
         :param where: a filter, such as ``error:any latency>100``.
         :param connections: also return a row for each opening and closing of a connection.
         :raises HostError: for an unknown API or a mistake in the filter, with the nearest valid choice; or when capturing is off.
         """
         from kafkalab.engine.capture.history import RequestHistory
-        from kafkalab.engine.capture.query import InvalidRequestFilter, parse_filter
+        from kafkalab.engine.capture.query import InvalidRequestFilter, api_keys_named, parse_filter
 
         check_types(CaptureRefused, str | None, client=client, topic=topic, group=group)
         check_types(CaptureRefused, str, where=where)
         check_types(CaptureRefused, bool, connections=connections)
         try:
-            api_key, wanted = None if api is None else api_named(api), parse_filter(where)
+            api_keys = None if api is None else api_keys_named(api) if isinstance(api, str) else {api_named(api)}
+            wanted = parse_filter(where)
         except (InvalidRequestFilter, UnknownName) as e:
             raise CaptureRefused(*e.args) from None
         self._check_capturing()
@@ -82,7 +83,7 @@ class CapturedRequests:
             row
             for row in history.all_rows()
             if (connections or row.api_key >= 0)
-            and api_key in (None, row.api_key)
+            and (api_keys is None or row.api_key in api_keys)
             and client in (None, row.client_id)
             and (topic is None or topic in row.topics)
             and (group is None or group in row.concerned_groups)

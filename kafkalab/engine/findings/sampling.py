@@ -111,7 +111,7 @@ class Sampler:
                     break
             self._allowances[key] = (max(0.0, allowance), now_ms)
             sample += taken
-        return [seen for seen in sample if seen.row.connection.peer_node_id < 0]
+        return [seen for seen in sample if seen.row.connection.peer_node_id < 0 and not seen.row.is_zookeeper]
 
     def _newest_first(self, update: RingUpdate, entries: Sequence[_Entry]) -> Iterator[Row]:
         for entry in reversed(entries):

@@ -12,6 +12,7 @@ import msgspec
 
 from kafkalab.engine.capture.frames import Gap
 from kafkalab.engine.capture.packing import CLOSED, OPENED, Rare, unpack
+from kafkalab.engine.capture.row import zookeeper_names
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.recording.blocks import Block, BlockKind, make_block
 from kafkalab.engine.recording.frames import MALFORMED, TIME_MAX_MS
@@ -124,7 +125,7 @@ def _is_sound(chunk: RowChunk) -> bool:
                 msgspec.convert(rare.rule, AppliedRule)
             times = (arrived_ms, began_ms, handled_ms, ended_ms, chunk.ended_ms, rare.throttled_ms, arrived_ms + connection.wall_offset_ms)
             if not (
-                _is_known(api_key, version, is_answered=bool(response))
+                _is_known(api_key, version, is_answered=bool(response), is_zookeeper=connection.is_zookeeper)
                 and all(0 <= time_ms <= TIME_MAX_MS for time_ms in times)
                 and _are_sound(rare.request_gaps)
                 and _are_sound(rare.response_gaps)
@@ -135,7 +136,9 @@ def _is_sound(chunk: RowChunk) -> bool:
     return True
 
 
-def _is_known(api_key: int, version: int, *, is_answered: bool) -> bool:
+def _is_known(api_key: int, version: int, *, is_answered: bool, is_zookeeper: bool) -> bool:
+    if is_zookeeper and api_key >= 0:
+        return api_key in zookeeper_names()[0]
     if (spec := API_SPECS.get(api_key)) is None:
         return api_key in (OPENED, CLOSED) and not is_answered
     # Only ApiVersions is answered in a version that is too new.

@@ -6,13 +6,13 @@ import time
 import uuid
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import Final
+from typing import Any, Final, Protocol
 
 from kafkalab.engine.common.time import Clock, Timer
 from kafkalab.engine.metadata.delta import MetadataDelta
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.server.node_spec import NodeSpec
-from kafkalab.engine.server.tap import Tap, TappedConnection
+from kafkalab.engine.server.tap import Tap
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.ring import CapturedBatch, CaptureSettings, RowChunk
 
@@ -32,23 +32,45 @@ def _wall_offset_ms() -> float:
     return (wall_s - before_s) * 1000
 
 
+class RowSource(Protocol):
+    """The tap of a connection, as its node sees it. The connection keeps it in its attribute ``tap``."""
+
+    connection_id: int
+    is_changed: bool
+
+    @property
+    def is_attached(self) -> bool: ...
+
+    def is_wanted(self) -> bool: ...
+
+    def collect(self, wall_offset_ms: float, *, is_routine: bool) -> tuple[list[RowChunk], list[RowChunk]]: ...
+
+
 class NodeCapture:
     """The capture of one node. While it is off, connections have no taps and nothing runs.
 
     :param connections: returns the accepted connections.
+    :param new_tap: the class of the taps for their protocol.
     """
 
     def __init__(
-        self, spec: NodeSpec, clock: Clock, sink: TelemetrySink, image: MetadataImage, connections: Callable[[], Iterable[TappedConnection]]
+        self,
+        spec: NodeSpec,
+        clock: Clock,
+        sink: TelemetrySink,
+        image: MetadataImage,
+        connections: Callable[[], Iterable[Any]],
+        new_tap: Callable[..., RowSource] = Tap,
     ) -> None:
         self.node_id = spec.node_id
         self.settings = spec.capture
         self.name_of: Callable[[uuid.UUID], str | None] = image.topic_name
+        self._new_tap = new_tap
         self._clock = clock
         self._sink = sink
         self._image = image
         self._connections = connections
-        self._changed: list[Tap] = []
+        self._changed: list[RowSource] = []
         self._new_topics: dict[uuid.UUID, str] = {}
         self._timer: Timer | None = None
         self._wall_offset_ms = 0.0
@@ -60,17 +82,17 @@ class NodeCapture:
         self.settings = settings
         untapped: dict[int, list[RowChunk]] = {}
         for connection in self._connections():
-            tap = connection.tap or Tap(self, connection, is_new=False)
+            tap = connection.tap or self._new_tap(self, connection, is_new=False)
             connection.tap = tap if tap.is_wanted() else None
             if connection.tap is None:
-                untapped[connection.info.id] = []
+                untapped[tap.connection_id] = []
         names = {topic_id: topic.name for topic_id, topic in self._image.topics_by_id.items()}
         self._sink.capture(CapturedBatch(self.node_id, (), untapped, names))
 
-    def opened(self, connection: TappedConnection) -> None:
+    def opened(self, connection: Any) -> None:
         """Tap a new connection."""
         if self.settings.of_clients and not self._is_stopped:
-            connection.tap = Tap(self, connection, is_new=True)
+            connection.tap = self._new_tap(self, connection, is_new=True)
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Note the names of new topics, since rows may outlive them."""
@@ -78,7 +100,7 @@ class NodeCapture:
             self._new_topics.update((topic_id, topic.name) for topic_id, topic in delta.created_topics.items())
             self._arm()
 
-    def changed(self, tap: Tap) -> None:
+    def changed(self, tap: RowSource) -> None:
         """Collect this tap's rows with the next batch."""
         if not tap.is_changed:
             tap.is_changed = True

@@ -40,7 +40,7 @@ class GivenError(NamedTuple):
 
 def is_routine_error(api: str, error: str) -> bool:
     """Whether an error is a normal step of the protocol, whatever the state of the broker."""
-    return error in _ROUTINE or (api, error) == ("ApiVersions", "UNSUPPORTED_VERSION")
+    return error in _ROUTINE or (api, error) in (("ApiVersions", "UNSUPPORTED_VERSION"), ("zk.exists", "NO_NODE"))
 
 
 class ErrorTrail:

@@ -28,6 +28,11 @@ SessionState = Literal["connected", "disconnected", "expired"]
 ElectionStep = Literal["vacant", "won", "lost", "read", "pushed", "resigned"]
 
 
+def secret_ranges(data: bytes) -> list[tuple[int, int]]:
+    """Where the values lie that :func:`told_value` masks."""
+    return [(found.end(1), found.end()) for found in _SECRET.finditer(data.decode("latin-1"))]
+
+
 def told_value(data: bytes | None) -> str | None:
     """The beginning of a znode's data as text, with the values of JSON fields that hold credentials masked."""
     return None if data is None else _SECRET.sub(r"\1…", data[:VALUE_TOLD_BYTES_MAX].decode(errors="backslashreplace"))

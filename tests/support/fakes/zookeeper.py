@@ -71,6 +71,9 @@ class MemoryClient:
         self._ops: list[int] = []
         self.conversation = server.accept(self)
 
+    def heard(self, body: bytes, *, is_handshake: bool) -> None:
+        pass
+
     def send(self, frame: bytes) -> None:
         self.raw += frame
         if frame[0]:

@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
+import time
 from contextlib import suppress
 from typing import Final
 
-from kafkalab.engine.common.endpoints import Endpoint, address_text
+from kafkalab.engine.capture.packing import CapturedConnection
+from kafkalab.engine.common.endpoints import ZOOKEEPER_LISTENER, Endpoint, address_text
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.server.bind_addresses import bind_addresses
 from kafkalab.engine.server.faulty_links import NodeLinks
 from kafkalab.engine.server.listener import open_server
+from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.zookeeper.linked import LinkedConnection
+from kafkalab.engine.server.zookeeper.tap import ZkTap
+from kafkalab.engine.telemetry.ring import ClosingCause
 from kafkalab.engine.zookeeper.server.server import ZooKeeperServer
 from kafkalab.engine.zookeeper.wire import ZkFrames, ZkMalformed, decode_client_handshake
 
@@ -27,6 +33,11 @@ class ZkAcceptedConnection(LinkedConnection):
         super().__init__(links)
         self.address = ""
         self.is_full = False
+        self.tap: ZkTap | None = None
+        self.received_ms = self._opened_ms = time.monotonic() * 1000
+        self.sent_bytes = 0
+        self._taken_bytes = 0
+        self._id = next(port.connection_ids)
         self._port = port
         self._gathered = bytearray()
         self._is_reading = True
@@ -42,13 +53,16 @@ class ZkAcceptedConnection(LinkedConnection):
         return CLIENTS
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        self.address = address_text(*(transport.get_extra_info("peername") or ("?", 0))[:2])
+        self.address, self._local_address = (
+            address_text(*(transport.get_extra_info(end) or ("?", 0))[:2]) for end in ("peername", "sockname")
+        )
         self._conversation = self._port.server.accept(self)
         super().connection_made(transport)
         self._port.opened(self)
 
     def data_received(self, data: bytes) -> None:
         self.learn_party(data)
+        self.received_ms = time.monotonic() * 1000
         self._conversation.receive(data)
         self._flush()
 
@@ -56,6 +70,8 @@ class ZkAcceptedConnection(LinkedConnection):
         super().connection_lost(exc)
         self._conversation.handle_closed()
         self._port.connections.pop(self, None)
+        if self.tap is not None:
+            self.tap.closed(ClosingCause.CLIENT)
 
     def pause_writing(self) -> None:
         self.is_full = True
@@ -65,7 +81,14 @@ class ZkAcceptedConnection(LinkedConnection):
         # Later, because a faulty link calls this from within a write.
         self._links.loop.call_soon(self._conversation.proceed)
 
+    def heard(self, body: bytes, *, is_handshake: bool) -> None:
+        if self.tap is not None:
+            self.tap.heard(body, is_handshake=is_handshake)
+
     def send(self, frame: bytes) -> None:
+        self.sent_bytes += len(frame)
+        if self.tap is not None:
+            self.tap.said(frame)
         if not self._gathered:
             self._links.loop.call_soon(self._flush)
         self._gathered += frame
@@ -74,6 +97,8 @@ class ZkAcceptedConnection(LinkedConnection):
 
     def hang_up(self, refusal: str) -> None:
         self._flush()
+        if self.tap is not None:
+            self.tap.closed(ClosingCause.REFUSED if refusal else ClosingCause.BROKER, refusal)
         self.close()
 
     def set_reading(self, is_reading: bool) -> None:
@@ -86,13 +111,43 @@ class ZkAcceptedConnection(LinkedConnection):
             data = bytes(self._gathered)
             self._gathered.clear()
             self.write(data)
+            self.taken_bytes()
+
+    # --- for the tap -----------------------------------------------------------------------------
+
+    def taken_bytes(self) -> int:
+        if self.tap is not None and self.transport is not None and not self.transport.is_closing():
+            self._taken_bytes = self.sent_bytes - len(self._gathered) - self.transport.get_write_buffer_size()
+        return self._taken_bytes
+
+    def described(self, wall_offset_ms: float) -> CapturedConnection:
+        conversation = self._conversation
+        return CapturedConnection(
+            node_id=self._port.capture.node_id,
+            id=self._id,
+            # The protocol has no client id.
+            client_id=f"zk-{conversation.session_id:#x}" if conversation.session_id else "",
+            address=self.address,
+            local_address=self._local_address,
+            listener=ZOOKEEPER_LISTENER,
+            security="PLAINTEXT",
+            principal=next((f"{scheme}:{name.partition(':')[0]}" for scheme, name in conversation.identities), "world:anyone"),
+            software_name="",
+            software_version="",
+            peer_node_id=-1 if self.party is None else max(-1, self.party),
+            opened_ms=self._opened_ms,
+            wall_offset_ms=wall_offset_ms,
+            is_zookeeper=True,
+        )
 
 
 class ZkClientPort:
     """The listening socket and its connections."""
 
-    def __init__(self, server: ZooKeeperServer, links: NodeLinks) -> None:
+    def __init__(self, server: ZooKeeperServer, links: NodeLinks, capture: NodeCapture) -> None:
         self.server = server
+        self.capture = capture
+        self.connection_ids = itertools.count(1)
         self.connections: dict[ZkAcceptedConnection, None] = {}
         self._links = links
         self._listening: asyncio.Server | None = None
@@ -107,6 +162,7 @@ class ZkClientPort:
 
     def opened(self, connection: ZkAcceptedConnection) -> None:
         self.connections[connection] = None
+        self.capture.opened(connection)
         if self._is_closed:
             connection.reset()
 

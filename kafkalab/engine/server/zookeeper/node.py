@@ -23,6 +23,7 @@ from kafkalab.engine.server.node_dirs import make_durable
 from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
 from kafkalab.engine.server.zookeeper.client_port import ZkClientPort
 from kafkalab.engine.server.zookeeper.peers import EnsemblePeers
+from kafkalab.engine.server.zookeeper.tap import ZkTap
 from kafkalab.engine.telemetry.events import NodeStarted
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.zookeeper.server.server import ZooKeeperServer
@@ -72,10 +73,10 @@ class ZooKeeperNode:
             on_fatal=self._disk_failed,
         )
         self.server = ZooKeeperServer(ZkServerState(spec.node_id, settings, self.zab, len(spec.ensemble) < 2, clock, machine.rng), sink)
-        self.capture = NodeCapture(spec, clock, sink, MetadataImage(), lambda: ())
+        self.capture = NodeCapture(spec, clock, sink, MetadataImage(), lambda: self._port.connections, ZkTap)
         self.rules = RuleGate(spec.node_id, clock, sink, spec.rules)
         """Takes the cluster's rules as on every node. They name Kafka's requests, so none can hit here."""
-        self._port = ZkClientPort(self.server, self._links)
+        self._port = ZkClientPort(self.server, self._links, self.capture)
 
     def _connections(self) -> Iterable[Subject]:
         return (*self._peers.connections, *self._port.connections)

@@ -36,6 +36,9 @@ class ClientChannel(Protocol):
     is_full: bool
     """The client must read before more is sent. The shell calls :meth:`ZkConversation.proceed` when it has."""
 
+    def heard(self, body: bytes, *, is_handshake: bool) -> None:
+        """A frame was taken from the received bytes; for the capture."""
+
     def send(self, frame: bytes) -> None:
         """Send bytes."""
 
@@ -159,6 +162,7 @@ class ZkConversation:
                 body = self._frames.take()
                 if body is None:
                     return False
+                self._channel.heard(body, is_handshake=not self.session_id)
                 self.received += 1
                 self._server.counters.received += 1
                 if not self.session_id:

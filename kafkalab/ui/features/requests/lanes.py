@@ -10,6 +10,7 @@ from PySide6.QtCore import QLineF, QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPolygonF
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.engine.capture.packing import ZOOKEEPER_EVENT
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.telemetry.ring import Delivery
 from kafkalab.ui.features.requests.wording import RowWording
@@ -52,18 +53,23 @@ def lines_of_page(rows: Sequence[Row], top: int, count: int, *, is_last: bool, s
     if not rows:
         return []
     start_ms, first, end = rows[top].arrived_ms, max(0, top - LOOK_BACK_ROWS), min(len(rows), top + count)
-    lines = [MessageLine(rows[place].arrived_ms, place, False) for place in range(top, end)]
+    lines = [_first_line(rows, place) for place in range(top, end)]
     lines += [
         MessageLine(row.ended_ms, place, True)
         for place, row in enumerate(rows[first:end], first)
-        if row.ended_ms >= start_ms and row.delivery not in _WITHOUT_ANSWER_LINE
+        if row.ended_ms >= start_ms and row.delivery not in _WITHOUT_ANSWER_LINE and row.api_key != ZOOKEEPER_EVENT
     ]
     lines.sort()
     start = max(0, len(lines) - count) if is_last else 0
     if top <= selected < top + count // 2 and all(line.place != selected for line in lines[start : start + count]):
-        at = lines.index(MessageLine(rows[selected].arrived_ms, selected, False))
+        at = lines.index(_first_line(rows, selected))
         start = min(at, max(start, at - count + 1))
     return lines[start : start + count]
+
+
+def _first_line(rows: Sequence[Row], place: int) -> MessageLine:
+    """The event of a watch has only the line from the server to the client."""
+    return MessageLine(rows[place].arrived_ms, place, rows[place].api_key == ZOOKEEPER_EVENT)
 
 
 class LaneHeads(QWidget):
@@ -112,6 +118,8 @@ class LaneHeads(QWidget):
         """A bar on the node's lane from each request to its answer."""
         heights = {(line.place, line.is_answer): (number + 1) * LINE_HEIGHT - 6.0 for number, line in enumerate(lines)}
         for place in {line.place for line in lines if rows[line.place].delivery is not Delivery.NOT_EXPECTED}:
+            if rows[place].api_key == ZOOKEEPER_EVENT:
+                continue
             top, bottom = heights.get((place, False), 0.0), heights.get((place, True), area.height())
             painter.fillRect(QRectF(self._x(self.ends_of(rows[place])[1]) - 2.5, top, 5, bottom - top), colour(self.theme.accent, 90))
 
@@ -138,7 +146,7 @@ class LaneHeads(QWidget):
     def _draw_words(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine, ground: str) -> None:
         words, font = self._wording.of(row), ui_font(FONT_SECONDARY_PX)
         parts = (words.answered, f"{words.latency} ms") if line.is_answer else (words.api, words.asked)
-        text = " · ".join(filter(None, parts))
+        text = " · ".join(filter(None, (words.answered, words.asked) if row.api_key == ZOOKEEPER_EVENT else parts))
         width = min(text_width(text, font) + 1, band.width() - TIME_WIDTH - 8)
         box = QRectF(min(min(map(self._x, self.ends_of(row))) + 12, band.width() - width - 8), band.top() + 1, width, 14)
         painter.fillRect(box, colour(ground))

@@ -45,7 +45,7 @@ class RowWording:
         return RowWords(
             (say.node(peer) if peer >= 0 else row.client_id or tr("unnamed client"))[:CHARACTERS_MAX],
             str(row.node_id),
-            f"{row.api} v{row.version}" if row.api else tr("connection"),
+            row.title or tr("connection"),
             asked(row, say)[:CHARACTERS_MAX],
             f"{MARKS.get(tone, '')} {answered(row, say)}".lstrip()[:CHARACTERS_MAX],
             "" if not is_timed else f"{row.latency_ms:.1f}" if row.latency_ms < 1_000 else format_count(round(row.latency_ms)),

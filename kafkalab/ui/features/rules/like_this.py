@@ -48,6 +48,8 @@ def _like(context: WindowContext, **effect: Any) -> Rule:
     row = requests_of(context).row
     if row is None or not row.api:
         raise ValueError(tr("Select a request first."))
+    if row.is_zookeeper:
+        raise ValueError(tr("Rules do not apply to ZooKeeper's requests."))
     from kafkalab.engine.faults.classics import rule_like
     from kafkalab.engine.telemetry.ring import Delivery
 

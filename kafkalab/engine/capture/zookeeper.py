@@ -1,0 +1,199 @@
+"""ZooKeeper's messages in the capture: what is kept of a frame, its fields, and its words. Imported only where there is such a row."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from typing import Any, Final, TypeVar
+
+from kafkalab.engine.capture.field_nodes import FieldNode, local_time, shown_value
+from kafkalab.engine.capture.fields import HIDDEN, MessageFields
+from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
+from kafkalab.engine.capture.packing import ZOOKEEPER_EVENT, ZOOKEEPER_KEY, ZOOKEEPER_PREFIX
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.telemetry.zookeeper import secret_ranges
+from kafkalab.engine.zookeeper import wire
+from kafkalab.engine.zookeeper.wire import JuteReader, OpCode, ZkCode, ZkMalformed, ZkReply, ZkRequest
+
+T = TypeVar("T")
+
+KEPT_BYTES_MAX: Final = 65_536
+PATHS_KEPT_MAX: Final = 32
+HANDSHAKE: Final = ZOOKEEPER_KEY + OpCode.CREATE_SESSION
+UNKNOWN: Final = ZOOKEEPER_KEY + OpCode.ERROR
+_SPELLING: Final = {"error": "unknown", "createSession": "connect", "getAcl": "getACL", "setAcl": "setACL"}
+_CAMEL_CASE: Final = {op: re.sub(r"_(.)", lambda found: found[1].upper(), op.name.lower()) for op in OpCode}
+API_NAMES: Final = {
+    ZOOKEEPER_EVENT: f"{ZOOKEEPER_PREFIX}event",
+    **{ZOOKEEPER_KEY + op: ZOOKEEPER_PREFIX + _SPELLING.get(name, name) for op, name in _CAMEL_CASE.items()},
+}
+ERROR_NAMES: Final = {int(code): code.name for code in ZkCode}
+_EVENT_NAMES: Final = {1: "NodeCreated", 2: "NodeDeleted", 3: "NodeDataChanged", 4: "NodeChildrenChanged"}
+_CREATE_MODES: Final = {0: "persistent", 1: "ephemeral", 2: "persistent, sequential", 3: "ephemeral, sequential"}
+_PASSWORD_AT: Final = {False: 32, True: 24}
+"""In the client's and in the server's handshake."""
+_PASSWORD_HASH: Final = re.compile(rb"\x06digest\0.{3}[^:]{0,1000}:([A-Za-z0-9+/=]*)", re.DOTALL)
+_TOPIC: Final = re.compile(r"/(?:brokers/topics|config/topics|admin/delete_topics)/([^/]+)")
+
+
+def keep_frame(api_key: int, frame: bytes, *, is_response: bool) -> KeptFrame:
+    """The beginning of a frame, without session passwords, logins, the hashes in ACLs and the credentials in Kafka's znodes."""
+    head = frame[:KEPT_BYTES_MAX]
+    if api_key == HANDSHAKE:
+        secrets = [(_PASSWORD_AT[is_response], _PASSWORD_AT[is_response] + wire.PASSWORD_BYTES)]
+    elif api_key in (ZOOKEEPER_KEY + OpCode.AUTH, UNKNOWN) and not is_response:
+        # An opcode that is not served may be a step of SASL.
+        login = ZkMessage(api_key, KeptFrame(head), is_response=False).nodes[-1]
+        secrets = [(login.start + wire.INT.size if login.name == "data" else SIZE_BYTES + wire.REQUEST_HEADER.size, len(head))]
+    else:
+        secrets = sorted([*secret_ranges(head), *(found.span(1) for found in _PASSWORD_HASH.finditer(head))])
+    parts, gaps, at = [], [], 0
+    for start, end in secrets:
+        start, end = max(start, at), min(end, len(head))
+        if start < end:
+            parts.append(head[at:start])
+            gaps.append((start, end - start, True))
+            at = end
+    if len(frame) > len(head):
+        gaps.append((len(head), len(frame) - len(head), False))
+    return KeptFrame(b"".join([*parts, head[at:]]), tuple(gaps))
+
+
+def paths_in(api_key: int, frame: KeptFrame) -> list[str]:
+    """The first paths that a request or an event names."""
+    op, body = api_key - ZOOKEEPER_KEY, frame.whole()[SIZE_BYTES:]
+    try:
+        if api_key == ZOOKEEPER_EVENT:
+            return [wire.decode_event(body).path]
+        request = JuteReader(body, wire.REQUEST_HEADER.size).request(op)
+    except ZkMalformed:
+        return []
+    named = [one.path for one in request.operations or [request]] + [*request.data_watches, *request.exist_watches, *request.child_watches]
+    return [path for path in dict.fromkeys(named) if path][:PATHS_KEPT_MAX]
+
+
+def topics_in(paths: Sequence[str]) -> tuple[str, ...]:
+    """The topics that Kafka keeps at these paths."""
+    return tuple(dict.fromkeys(found[1] for path in paths if (found := _TOPIC.search(path))))
+
+
+class ZkMessage(JuteReader):
+    """A frame as the tree of its fields, as far as it was kept and can be read."""
+
+    def __init__(self, api_key: int, frame: KeptFrame, *, is_response: bool) -> None:
+        cut_at = next((position for position, _, is_secret in frame.gaps if not is_secret), frame.size)
+        super().__init__(KeptFrame(frame.kept, tuple(gap for gap in frame.gaps if gap[2])).whole()[:cut_at])
+        self.nodes: list[FieldNode] = []
+        self.is_whole = False
+        self._op = api_key - ZOOKEEPER_KEY
+        with suppress(ZkMalformed):
+            self._read(api_key, is_response=is_response)
+            self.is_whole = True
+
+    @property
+    def fields(self) -> MessageFields:
+        """For users' programs and for export."""
+        return _fields_of(self.nodes)
+
+    def _read(self, api_key: int, *, is_response: bool) -> None:
+        def number(layout: Any) -> Callable[[], Any]:
+            return lambda: self.unpack(layout)[0]
+
+        short, long = number(wire.INT), number(wire.LONG)
+        if api_key == HANDSHAKE:
+            header = {"protocol_version": short}
+            body = {**({} if is_response else {"last_zxid": long}), "timeout_ms": short, "session_id": long, "password": self.buffer}
+        else:
+            header = {"xid": short, "zxid": long, "error": short} if is_response else {"xid": short, "opcode": short}
+            body = {"type": short, "state": short, "path": self.text} if api_key == ZOOKEEPER_EVENT else {}
+        values = self._node("header", lambda: {name: self._node(name, read) for name, read in {"size": short, **header}.items()})
+        for name, read in body.items():
+            self._node(name, read)
+        if not values.get("error"):
+            for name in (wire.REPLY_FIELDS if is_response else wire.REQUEST_FIELDS).get(self._op, ()):
+                self.field(name)
+
+    def field(self, name: str) -> Any:
+        return self._node(name, lambda: JuteReader.field(self, name))
+
+    def request(self, op: int) -> ZkRequest:
+        self._op = op
+        return self._node(_operation_name(op), lambda: JuteReader.request(self, op))
+
+    def reply(self, op: int) -> ZkReply:
+        return self._node(_operation_name(op), lambda: JuteReader.reply(self, op))
+
+    def _node(self, name: str, read: Callable[[], T]) -> T:
+        """Read a value, and note where it lies. What is read meanwhile becomes its children, also if it cannot be read to its end."""
+        start, siblings, children = self.at, self.nodes, list[FieldNode]()
+        self.nodes = children
+        try:
+            value = read()
+        except ZkMalformed:
+            siblings += [FieldNode(name, "", "", start, self.at, children)] * bool(children)
+            raise
+        finally:
+            self.nodes = siblings
+        siblings.append(self._described(name, value, start, children))
+        return value
+
+    def _described(self, name: str, value: Any, start: int, children: list[FieldNode]) -> FieldNode:
+        if name == "results":
+            # The results of a failed multi are bare codes.
+            children = children or [self._described("error", one.error, self.at, []) for one in value]
+        elif name == "stat":
+            children = [self._described(part, number, start, [])._replace(end=start) for part, number in value._asdict().items()]
+        elif name == "password" or (name == "data" and self._op == OpCode.AUTH):
+            value = HIDDEN
+        elif name == "acls":
+            value = [f"{acl.scheme}:{acl.id}:{''.join(c for bit, c in enumerate('rwcda') if acl.permissions >> bit & 1)}" for acl in value]
+        if children or isinstance(value, ZkReply | ZkRequest):
+            return FieldNode(name, next((one.text for one in children if one.name == "path"), ""), "", start, self.at, children)
+        return FieldNode(name, shown_value(value), self._note(name, value), start, self.at, value=value)
+
+    def _note(self, name: str, value: Any) -> str:
+        if name.endswith("zxid") or name in ("session_id", "ephemeral_owner"):
+            return f"{value:#x}" if value > 0 else ""
+        if name in ("ctime", "mtime"):
+            return local_time(value)
+        if name == "opcode":
+            return _operation_name(value)
+        is_mode = name == "flags" and self._op in (OpCode.CREATE, OpCode.CREATE2)
+        meanings = _CREATE_MODES if is_mode else {"error": ERROR_NAMES, "type": _EVENT_NAMES}.get(name)
+        return "" if meanings is None else meanings.get(value, "")
+
+    def words(self, say: Voice) -> list[str]:
+        """What it says besides its path and its error; for a multi, one item for each operation."""
+        fields = self.fields
+        if "operations" in fields:
+            return [f"{one.op} {one.get('path', '')}" for one in fields.operations]
+        words = []
+        if fields.get("timeout_ms"):
+            session = say.tr("session {id}").format(id=f"{fields.session_id:#x}") if fields.get("session_id") else say.tr("a new session")
+            words += [session, say.span(fields.timeout_ms)]
+        words += [node.note for node in self.nodes if node.name in ("flags", "type") and node.note]
+        words += ["watch"] * fields.get("watch", False) + [fields.get("scheme", "")]
+        if fields.get("data") and "scheme" not in fields:
+            words.append(say.size(len(fields.data)))
+        if "children" in fields:
+            words.append(say.trn("{n} child", "{n} children", len(fields.children)))
+        if (version := fields.get("stat", fields).get("version", wire.ANY_VERSION)) != wire.ANY_VERSION:
+            words.append(say.tr("version {version}").format(version=version))
+        return list(filter(None, words))
+
+
+def _operation_name(op: int) -> str:
+    return API_NAMES.get(ZOOKEEPER_KEY + op, API_NAMES[UNKNOWN]).removeprefix(ZOOKEEPER_PREFIX)
+
+
+def _fields_of(nodes: Sequence[FieldNode]) -> MessageFields:
+    fields = MessageFields()
+    for node in nodes:
+        if node.name in ("operations", "results"):
+            fields[node.name] = [
+                MessageFields(op=one.name, **_fields_of(one.children or [one] * (one.name == "error"))) for one in node.children
+            ]
+        else:
+            fields[node.name] = _fields_of(node.children) if node.children else node.value
+    return fields
