@@ -1,8 +1,8 @@
 """Writes rows as the TCP packets that would have carried them (pcapng, draft-ietf-opsawg-pcapng).
 
 Wireshark takes a connection for Kafka only on port 9092, so node *n* is written as ``127.9.0.n:9092``; each packet's comment has the
-real address. A ZooKeeper server gets port 2181. Checksums are zero, which Wireshark does not check by default. A batch that was cut is left out, since it could not
-be dissected.
+real address. A ZooKeeper server gets port 2181. Checksums are zero, which Wireshark does not check by default.
+A batch that was cut is left out, since it could not be dissected.
 """
 
 from __future__ import annotations

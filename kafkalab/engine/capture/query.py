@@ -50,7 +50,7 @@ STATES: Final[dict[str, Test]] = {
 _NAMES: Final[dict[str, Callable[[Row], tuple[str, ...]]]] = {
     "client": lambda row: (row.origin.connection.client_id,),
     "topic": operator.attrgetter("topics"),
-    "path": operator.attrgetter("paths"),
+    "znode": operator.attrgetter("paths"),
     "group": operator.attrgetter("concerned_groups"),
     "transaction": lambda row: (row.transactional_id,) if row.transactional_id else (),
     "user": lambda row: (row.origin.connection.principal.partition(":")[2],),

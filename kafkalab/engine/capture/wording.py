@@ -48,6 +48,9 @@ def asked(row: Row, say: Voice) -> str:
     """What the client asked for: ``payments-1, 1 record``."""
     if row.kind != "request":
         return say.tr("opened from {address}").format(address=row.connection.address) if row.kind == "opened" else _cause(row, say)
+    if row.is_zookeeper:
+        words = _zookeeper_words(row, say, is_response=False)
+        return _listed(words, say) if words and "multi" in row.api else ", ".join(filter(None, (_listed(row.paths, say), *words)))
     if row.api_key == ApiKey.SASL_AUTHENTICATE:
         return say.tr("a step of the login (not kept)")
     if (request := row.decoded_request) is None:
@@ -65,7 +68,9 @@ def answered(row: Row, say: Voice) -> str:
         after = say.tr("{duration} after its last request").format(duration=duration(row.latency_ms, say))
         return row.detail or after
     words = ""
-    if (response := row.decoded_response) is not None:
+    if row.is_zookeeper and row.response_size:
+        words = row.error or ", ".join(_zookeeper_words(row, say, is_response=True)) or say.tr("ok")
+    elif (response := row.decoded_response) is not None:
         if row.error_code:
             words = _listed([_error(row, found) for found in errors_of(row)], say)
         else:
@@ -95,6 +100,8 @@ def time_spent(row: Row, say: Voice) -> list[tuple[str, float]]:
     is_produce = row.api_key == ApiKey.PRODUCE
     if is_produce:
         waiting = say.tr("transaction check and replication") if row.transactional_id else say.tr("replication")
+    elif row.is_zookeeper:
+        waiting = say.tr("waiting for the ensemble")
     elif row.api_key == ApiKey.FETCH:
         waiting = say.tr("waiting for records")
     elif row.api_key in (ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP):
@@ -128,7 +135,7 @@ def line_of(row: Row) -> str:
     """A row as one line of English."""
     say = Voice()
     time = datetime.fromtimestamp(row.at_ms / 1000, UTC).astimezone().time().isoformat("milliseconds")
-    what, latency = (f"{row.api} v{row.version}", f" ({row.latency_ms:.1f} ms)") if row.api else ("connection", "")
+    what, latency = (row.title, f" ({row.latency_ms:.1f} ms)") if row.api else ("connection", "")
     return one_line(f"{time} {row.client_id or '-'} -> {row.node_id} {what}: {asked(row, say) or '-'} => {answered(row, say)}{latency}")
 
 
@@ -143,7 +150,14 @@ def duration(value_ms: float, say: Voice) -> str:
     return f"{value_ms:.1f} ms" if value_ms < 10 else say.span(value_ms)
 
 
+def _zookeeper_words(row: Row, say: Voice, *, is_response: bool) -> list[str]:
+    message = row.zookeeper_message(is_response=is_response)
+    return [] if message is None else message.words(say)
+
+
 def _cause(row: Row, say: Voice) -> str:
+    if row.is_zookeeper and row.cause in (ClosingCause.BROKER, ClosingCause.REFUSED):
+        return say.tr("closed by the server")
     if row.cause is ClosingCause.RULE and row.rule is not None:
         return say.tr("closed by rule {id}").format(id=row.rule.rule_id)
     return say.tr(_CAUSES[row.cause])

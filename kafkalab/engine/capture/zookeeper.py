@@ -87,6 +87,7 @@ class ZkMessage(JuteReader):
         self.nodes: list[FieldNode] = []
         self.is_whole = False
         self._op = api_key - ZOOKEEPER_KEY
+        self._is_created = is_response and self._op in (OpCode.CREATE, OpCode.CREATE2)
         with suppress(ZkMalformed):
             self._read(api_key, is_response=is_response)
             self.is_whole = True
@@ -174,6 +175,7 @@ class ZkMessage(JuteReader):
             words += [session, say.span(fields.timeout_ms)]
         words += [node.note for node in self.nodes if node.name in ("flags", "type") and node.note]
         words += ["watch"] * fields.get("watch", False) + [fields.get("scheme", "")]
+        words.append(fields.get("path", "") if self._is_created else "")
         if fields.get("data") and "scheme" not in fields:
             words.append(say.size(len(fields.data)))
         if "children" in fields:
