@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Final
 
-from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.context import RequestContext, ResponseChannel
 from kafkalab.engine.broker.error_numbers import explain
 from kafkalab.engine.broker.handlers import handlers_of
 from kafkalab.engine.broker.peers import note_peer
 from kafkalab.engine.broker.router import Forward, Handler, Router
 from kafkalab.engine.broker.services import BrokerServices, ControllerServices
 from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.time import Alarm
 from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, TO_ELECTED_BROKER, ApiKey, served_on_zookeeper
 
 _OF_BROKERS: Final = frozenset(TO_ELECTED_BROKER) - {ApiKey.CONTROLLED_SHUTDOWN}
@@ -27,18 +28,35 @@ _OF_CLIENTS: Final = frozenset(
     }
 )
 """Clients send these to the controller, and other brokers answer NOT_CONTROLLER. All other changes are forwarded in an envelope."""
+_FROM_ZNODES: Final = frozenset(
+    {ApiKey.DESCRIBE_CONFIGS, ApiKey.DESCRIBE_CLIENT_QUOTAS, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, ApiKey.DESCRIBE_ACLS}
+)
+"""Kafka's clients see their own changes in these at once, because the broker asks or has written ZooKeeper itself."""
 _BETWEEN_NODES: Final = frozenset({*ONLY_ON_ZOOKEEPER, *TO_ELECTED_BROKER})
 _NEVER_HELD: Final = _BETWEEN_NODES | {ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE}
+PATIENCE_MS: Final = 1_000.0
+"""The longest that a response waits for other brokers or for ZooKeeper only to be up to date."""
+
+Wait = Callable[[Callable[[], None]], None]
 
 
 class ElectedBrokerRouter(Router):
     """Holds the requests of clients until :meth:`open`: the listener must accept the controller before the broker knows any topic.
 
     :param forwards_all: returns whether a KRaft controller has taken over, which clients cannot reach.
+    :param when_pushed: calls back when the brokers have the present state of this broker's controller.
+    :param when_settings_read: calls back when this broker has the settings that ZooKeeper has now.
     """
 
     def __init__(
-        self, services: BrokerServices, controller: ControllerServices, forward: Forward, forwards_all: Callable[[], bool]
+        self,
+        services: BrokerServices,
+        controller: ControllerServices,
+        forward: Forward,
+        *,
+        forwards_all: Callable[[], bool],
+        when_pushed: Wait,
+        when_settings_read: Wait,
     ) -> None:
         specs = served_on_zookeeper()
         own: dict[str, Any] = {"node_id": services.node_id, "clock": services.clock, "sink": services.sink}
@@ -58,6 +76,8 @@ class ElectedBrokerRouter(Router):
         guarded = {spec.key: (partial(_if_elected, handlers[spec.key][0]), handlers[spec.key][1]) for spec in for_controller}
         self._controller = controller.router = Router(controller, guarded, for_controller, **own)
         self._forwards_all = forwards_all
+        self._when_pushed = when_pushed
+        self._when_settings_read = when_settings_read
         self._held: list[RequestContext] | None = []
 
     def open(self) -> None:
@@ -77,10 +97,37 @@ class ElectedBrokerRouter(Router):
         key = ctx.api_key
         if key in _BETWEEN_NODES or key is ApiKey.CREATE_TOPICS:
             note_peer(ctx)
-        if key in _OF_BROKERS or (key in _OF_CLIENTS and not self._forwards_all()):
+        if key in _OF_BROKERS:
             self._controller.run(ctx)
+        elif key in _OF_CLIENTS and not self._forwards_all():
+            # A client that has created a topic expects the next broker that it asks to know it.
+            ctx.channel = _WaitingChannel(ctx.channel, partial(self._after, self._when_pushed))
+            self._controller.run(ctx)
+        elif key in _FROM_ZNODES:
+            self._after(self._when_settings_read, partial(super()._handle, ctx))
         else:
             super()._handle(ctx)
+
+    def _after(self, wait: Wait, action: Callable[[], None]) -> None:
+        patience = Alarm(self._clock)
+
+        def go_on() -> None:
+            if patience.is_set:
+                patience.cancel()
+                action()
+
+        patience.set(PATIENCE_MS, action)
+        wait(go_on)
+
+
+class _WaitingChannel:
+    def __init__(self, channel: ResponseChannel, wait: Wait) -> None:
+        self._channel = channel
+        self._wait = wait
+        self.send_encoded, self.close = channel.send_encoded, channel.close
+
+    def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
+        self._wait(partial(self._channel.send_response, ctx, body))
 
 
 def _if_elected(handle: Handler, services: ControllerServices, ctx: RequestContext, request: Any) -> Any:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Collection, Iterable
+from typing import Final
 
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import CONFIG_BROKER, ConfigResource, MetadataDelta
@@ -16,6 +17,9 @@ from kafkalab.engine.zookeeper.client import ZooKeeperClient
 from kafkalab.engine.zookeeper.wire import ZkCode
 
 log = logging.getLogger(__name__)
+
+READS_PER_CHANGE: Final = 3
+"""After a watch has fired, one after the other: the change folder, the change node, the changed znode."""
 
 
 class SettingsWatcher:
@@ -56,6 +60,21 @@ class SettingsWatcher:
         self._client.sync(paths.CONFIG)
         self._changed([paths.topic_config(name) for name in names])
         self._client.exists(paths.CONFIG, lambda reply: done(reply.error != ZkCode.SESSION_EXPIRED))
+
+    def when_current(self, done: Callable[[], None]) -> None:
+        """Call back when the changes that the ensemble has committed by now are in the image; at once without a connection."""
+
+        def wait(reads: int) -> None:
+            if reads and self._client.is_connected:
+                self._client.exists(paths.CONFIG, lambda _reply: wait(reads - 1))
+            else:
+                done()
+
+        # Watches fire before the reply to the sync, and replies come in the order of the requests.
+        if self._client.is_connected:
+            self._client.sync(paths.CONFIG, lambda _reply: wait(READS_PER_CHANGE))
+        else:
+            done()
 
     def _changed(self, changed: list[str]) -> None:
         if self._deferred is not None:

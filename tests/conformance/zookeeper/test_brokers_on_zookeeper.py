@@ -103,6 +103,21 @@ def test_settings_reach_every_broker_by_change_nodes_whoever_writes_them(lab: La
     everywhere("333333")
 
 
+def test_a_client_sees_its_own_changes_on_every_broker_at_once(lab: Lab) -> None:
+    controller = lab.describe().controller
+    other = controller % 3 + 1
+    creation = {"topics": [{"name": "mine", "num_partitions": 1, "replication_factor": 1}], "timeout": 30_000}
+    change = {"resource_type": 2, "resource_name": "mine", "configs": [{"name": "retention.ms", "value": "444444"}]}
+    lab.delay(other, "zookeeper", 20)
+    try:
+        ask(lab, controller, ApiKey.CREATE_TOPICS, 7, creation)
+        assert ask(lab, other, ApiKey.METADATA, 12, {"topics": [{"name": "mine"}]}).topics[0].partitions
+        ask(lab, controller, ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, {"resources": [change]})
+        assert setting(lab, other, "mine", "retention.ms") == "444444"
+    finally:
+        lab.heal()
+
+
 def test_a_transaction_is_read_by_a_group_and_counted_by_the_ledger(lab: Lab) -> None:
     lab.create_topic("paid", 2, 3)
     producer = Producer({**lab.client_config(), "transactional.id": "payer"})

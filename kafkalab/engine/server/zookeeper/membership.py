@@ -169,7 +169,14 @@ class ZooKeeperMembership:
             raft=cast(RaftNode, election.store),
             authorizer=authorizer,
         )
-        self._router = ElectedBrokerRouter(services, controller, forward, lambda: self.receiver.is_kraft_controller)
+        self._router = ElectedBrokerRouter(
+            services,
+            controller,
+            forward,
+            forwards_all=lambda: self.receiver.is_kraft_controller,
+            when_pushed=self._pusher.when_pushed,
+            when_settings_read=self._settings.when_current,
+        )
         return self._router
 
     def is_caught_up(self, image: MetadataImage) -> bool:
