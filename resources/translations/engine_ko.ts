@@ -183,6 +183,10 @@
       <translation>“{term}” 뒤에 값이 없습니다.</translation>
     </message>
     <message>
+      <source>There is no API '{name}'. The nearest is {nearest}.</source>
+      <translation>'{name}' API는 없습니다. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
       <source>“{key}” is not a number. Write {key}:{value}.</source>
       <translation>“{key}”은(는) 숫자가 아닙니다. {key}:{value} 형식으로 쓰세요.</translation>
     </message>
@@ -343,6 +347,10 @@
       <translation>보관 안 함</translation>
     </message>
     <message>
+      <source>not readable</source>
+      <translation>읽을 수 없음</translation>
+    </message>
+    <message>
       <source>not asked for</source>
       <translation>요청하지 않음</translation>
     </message>
@@ -353,10 +361,6 @@
     <message>
       <source>does not match</source>
       <translation>일치하지 않음</translation>
-    </message>
-    <message>
-      <source>not readable</source>
-      <translation>읽을 수 없음</translation>
     </message>
     <message>
       <source>not shown</source>
@@ -456,6 +460,10 @@
       <translation>복제</translation>
     </message>
     <message>
+      <source>waiting for the ensemble</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>waiting for records</source>
       <translation>레코드 대기</translation>
     </message>
@@ -490,6 +498,10 @@
     <message>
       <source>handling</source>
       <translation>처리</translation>
+    </message>
+    <message>
+      <source>closed by the server</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>closed by rule {id}</source>
@@ -642,6 +654,27 @@
     <message>
       <source>producer id {id}, epoch {epoch}</source>
       <translation>프로듀서 ID {id}, 에포크 {epoch}</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/capture/zookeeper.py</name>
+    <message>
+      <source>session {id}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>a new session</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} children</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>version {version}</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>

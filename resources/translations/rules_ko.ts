@@ -403,6 +403,10 @@
       <translation>먼저 요청을 선택하세요.</translation>
     </message>
     <message>
+      <source>Rules do not apply to ZooKeeper's requests.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>A request with acks=0 has no response.</source>
       <translation>acks=0인 요청에는 응답이 없습니다.</translation>
     </message>
