@@ -12,7 +12,7 @@ from kafkalab.engine.capture.row import Row
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions
-from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS, PUSHED, ApiKey
 from kafkalab.engine.telemetry.requests import is_routine_error
 from kafkalab.engine.telemetry.ring import ClosingCause, Delivery
 from kafkalab.engine.telemetry.rules import Effect
@@ -262,12 +262,20 @@ def _asked_configs(row: Row, request: Any, say: Voice) -> str:
     return _listed((f"{one.resource_name} {entry.name}".strip() for one in request.resources for entry in one.configs), say)
 
 
+def _asked_push(row: Row, request: Any, say: Voice) -> str:
+    partitions = (f"{topic.topic_name}-{state.partition_index}" for topic in request.topic_states for state in topic.partition_states)
+    epoch = say.tr("epoch {epoch}").format(epoch=request.controller_epoch)
+    return f"{epoch}: {_listed(partitions, say) or say.tr('brokers only')}"
+
+
 _Words = Callable[[Row, Any, Voice], str]
 _ASKED: Final[dict[int, _Words]] = {
     ApiKey.PRODUCE: _asked_produce,
     ApiKey.FETCH: _asked_fetch,
     ApiKey.LIST_OFFSETS: _asked_list_offsets,
     ApiKey.METADATA: _asked_metadata,
+    **dict.fromkeys(PUSHED, _asked_push),
+    ApiKey.CONTROLLED_SHUTDOWN: lambda row, request, say: say.node(request.broker_id),
     ApiKey.OFFSET_COMMIT: _asked_commit,
     ApiKey.TXN_OFFSET_COMMIT: _asked_commit,
     ApiKey.OFFSET_FETCH: lambda row, request, say: _listed(map(str, partitions_of(row)), say),
