@@ -9,7 +9,7 @@ from typing import Final
 import platformdirs
 
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.cluster.saved.library import Library
+from kafkalab.engine.cluster.saved.library import Library, folder_for
 
 NAME: Final = "kafkalab"
 
@@ -20,8 +20,8 @@ def default_data_dir() -> Path:
 
 
 def with_folder(options: ClusterOptions) -> ClusterOptions:
-    """The options with the default data folder if they have none."""
-    return options if options.data_dir is not None else replace(options, data_dir=default_data_dir())
+    """The options with the default data folder of their mode if they have none."""
+    return replace(options, data_dir=folder_for(options, default_data_dir()))
 
 
 def folder_of(options: ClusterOptions) -> Path:

@@ -93,8 +93,8 @@ class KafkaNode:
         self._is_on_zookeeper = "broker" in spec.roles and spec.mode is not MetadataMode.KRAFT
         paths = spec.directories if self._is_on_zookeeper else tuple(dict.fromkeys((spec.metadata_dir, *spec.directories)))
         version = ZOOKEEPER_VERSION if self._is_on_zookeeper else KRAFT_VERSION
-        is_in_migration = "broker" in spec.roles and spec.mode is not MetadataMode.ZOOKEEPER and bool(spec.zookeeper_connect)
-        self._directories = NodeDirectories(spec.data_dir, paths, machine.lock, version=version, converts=is_in_migration)
+        may_have_migrated = spec.roles == {"broker"} and spec.mode is not MetadataMode.ZOOKEEPER
+        self._directories = NodeDirectories(spec.data_dir, paths, machine.lock, version=version, converts=may_have_migrated)
         self._zookeeper: ZooKeeperMembership | None = None
         self._directory_id = ZERO_UUID
         self._raft_log: Log | None = None

@@ -553,7 +553,10 @@ def replanned(data_dir: Path, cluster: ClusterPlan, change: Callable[[ClusterPla
 def _check_same_ensemble(data_dir: Path, known: ClusterPlan, asked: int) -> None:
     """A cluster that was migrated starts with and without the option, so that the command line that made it goes on working."""
     found = sum(not node.has_left for node in known.zookeepers)
-    if found == asked or (known.zookeepers and not found):
+    if found == asked:
+        return
+    if known.zookeepers and not found:
+        _log.info("the cluster in %s was migrated to KRaft, and starts without ZooKeeper", data_dir)
         return
     if not found:
         text = translatable(

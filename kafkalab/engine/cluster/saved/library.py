@@ -27,6 +27,7 @@ from kafkalab.engine.cluster.plan.listeners import DEFAULT_PORT
 from kafkalab.engine.cluster.saved.entry import SavedCluster, digest_of, from_json, to_json
 from kafkalab.engine.cluster.saved.folders import Progress, copy_cluster, delete_cluster, fitted, holds_cluster
 from kafkalab.engine.common.endpoints import address_text
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.common.texts import translatable
 
 DEFAULT_KEY: Final = "default"
@@ -71,6 +72,11 @@ def free_name(wish: str, taken: Iterable[str]) -> str:
     return next(name for name in names if not why_not_name(name, taken))
 
 
+def folder_for(options: ClusterOptions, default_folder: Path) -> Path:
+    """The options' data folder, or the default one. A folder keeps its mode, so ZooKeeper mode has a default of its own."""
+    return options.data_dir or (default_folder.with_name(ZOOKEEPER) if options.zookeeper else default_folder)
+
+
 class Library:
     """Methods that write raise :class:`OSError` when they cannot.
 
@@ -106,7 +112,7 @@ class Library:
 
     def of_options(self, options: ClusterOptions) -> SavedCluster:
         """The cluster in the options' folder, to be started with these options."""
-        folder = (options.data_dir or self.default_folder).absolute()
+        folder = folder_for(options, self.default_folder).absolute()
         known = self._in_folder(folder) or self._unsaved(folder.resolve().name, str(folder))
         return replace(known, options=replace(options, data_dir=folder))
 
@@ -235,7 +241,7 @@ class Library:
 
     def has_made(self, entry: SavedCluster) -> bool:
         """Whether KafkaLab chose the cluster's folder, not the user."""
-        return entry.folder in (self.default_folder, self._folder_for(entry.key))
+        return entry.folder in (self.default_folder, self.default_folder.with_name(ZOOKEEPER), self._folder_for(entry.key))
 
     def _new(self, name: str, options: ClusterOptions, preset: str) -> SavedCluster:
         key = _key(name)

@@ -46,6 +46,13 @@ def _files(folder: Path) -> set[str]:
     return {path.relative_to(folder).as_posix() for path in folder.rglob("*") if path.is_file() and path.name != ".lock"}
 
 
+def test_zookeeper_mode_has_a_default_folder_of_its_own(tmp_path: Path) -> None:
+    library = Library(tmp_path / "saved", tmp_path / "cluster")
+    entry = library.save(library.of_options(ClusterOptions(zookeeper=3, zookeeper_port=2181)))
+    assert entry.folder == tmp_path / "zookeeper" and library.has_made(entry)
+    assert [one.options.zookeeper for one in library.entries() if one.options] == [0, 3]
+
+
 def test_an_existing_default_folder_is_the_first_cluster(folder: Path, tmp_path: Path) -> None:
     library = Library(tmp_path / "list", folder)
     library.attach("A", "127.0.0.1:1", is_read_only=True)
