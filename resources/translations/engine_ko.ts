@@ -461,7 +461,7 @@
     </message>
     <message>
       <source>waiting for the ensemble</source>
-      <translation type="unfinished" />
+      <translation>앙상블 대기</translation>
     </message>
     <message>
       <source>waiting for records</source>
@@ -501,7 +501,7 @@
     </message>
     <message>
       <source>closed by the server</source>
-      <translation type="unfinished" />
+      <translation>서버가 연결을 닫음</translation>
     </message>
     <message>
       <source>closed by rule {id}</source>
@@ -660,21 +660,21 @@
     <name>kafkalab/engine/capture/zookeeper.py</name>
     <message>
       <source>session {id}</source>
-      <translation type="unfinished" />
+      <translation>세션 {id}</translation>
     </message>
     <message>
       <source>a new session</source>
-      <translation type="unfinished" />
+      <translation>새 세션</translation>
     </message>
     <message numerus="yes">
       <source>{n} children</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>자식 {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>version {version}</source>
-      <translation type="unfinished" />
+      <translation>버전 {version}</translation>
     </message>
   </context>
   <context>
@@ -5137,7 +5137,7 @@
     </message>
     <message>
       <source>session {id}</source>
-      <translation type="unfinished" />
+      <translation>세션 {id}</translation>
     </message>
     <message numerus="yes">
       <source>{n} partitions</source>
@@ -5400,7 +5400,7 @@
     </message>
     <message>
       <source>a replica on broker {broker_id} is back</source>
-      <translation>브로커 {broker_id}의 레플리카가 복구됨</translation>
+      <translation>브로커 {broker_id}의 복제본이 복구됨</translation>
     </message>
   </context>
   <context>

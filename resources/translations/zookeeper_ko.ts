@@ -104,7 +104,7 @@
     </message>
     <message>
       <source>version {version}</source>
-      <translation type="unfinished" />
+      <translation>버전 {version}</translation>
     </message>
     <message>
       <source>written at {time}</source>
