@@ -46,6 +46,7 @@ _CONSTANTS: Final[Mapping[str, Sequence[str]]] = {
     "key_type": ("GROUP", "TRANSACTION", "SHARE"),
     "config_operation": ("SET", "DELETE", "APPEND", "SUBTRACT"),
     "election_type": ("PREFERRED", "UNCLEAN"),
+    "type_": ("UNKNOWN", "INCREMENTAL", "FULL"),
     "mechanism": ("UNKNOWN", "SCRAM-SHA-256", "SCRAM-SHA-512"),
 }
 _ENUMS: Final[Mapping[str, type[IntEnum]]] = {

@@ -24,12 +24,10 @@ from kafkalab.engine.server.listener import Listener
 from kafkalab.engine.server.node_capture import NodeCapture
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_network import AddressOf, NodeNetwork
-from kafkalab.engine.server.node_spec import NodeFailed, NodeSpec
+from kafkalab.engine.server.node_spec import NodeSpec
 
 if TYPE_CHECKING:
     from kafkalab.engine.server.secured.node_security import NodeSecurity
-    from kafkalab.engine.server.zookeeper.client_link import ZooKeeperLink
-    from kafkalab.engine.zookeeper.client import ZooKeeperClient
 
 CONNECTION_IDS_OF_A_LISTENER: Final = 1_000_000_000
 """Each listener of a node numbers its connections in a range of its own."""
@@ -53,7 +51,7 @@ class NodeConnections:
         self._listeners: dict[Endpoint, Listener] = {}
         self._networks: list[NodeNetwork] = []
         self._channels: list[ControllerChannel] = []
-        self._zookeeper_links: list[ZooKeeperLink] = []
+        self._adopted: list[tuple[Callable[[], Iterable[Subject]], Callable[[], None]]] = []
         self.security: NodeSecurity | None = None
         """None on a node that speaks only plaintext."""
         self.links = NodeLinks(spec.node_id, context.loop, clock, context.machine.rng, self._all, spec.link_faults)
@@ -86,8 +84,8 @@ class NodeConnections:
     def _all(self) -> Iterable[Subject]:
         for network in self._networks:
             yield from network.connections
-        for link in self._zookeeper_links:
-            yield from link.connections
+        for connections, _ in self._adopted:
+            yield from connections()
         yield from self._accepted()
 
     def _accepted(self) -> Iterable[ServerConnection]:
@@ -118,19 +116,9 @@ class NodeConnections:
         self._channels.append(channel)
         return channel
 
-    def zookeeper_client(self) -> ZooKeeperClient:
-        """A client of the ensemble, not yet started. It is aborted with the node's connections.
-
-        :raises NodeFailed: when the spec's connect string is not valid.
-        """
-        from kafkalab.engine.server.zookeeper.client_link import ZooKeeperLink
-
-        try:
-            link = ZooKeeperLink(self._context, self.links, session_timeout_ms=self._context.config.get_int("zookeeper.session.timeout.ms"))
-        except ValueError as error:
-            raise NodeFailed(str(error)) from error
-        self._zookeeper_links.append(link)
-        return link.client
+    def adopt(self, connections: Callable[[], Iterable[Subject]], abort: Callable[[], None]) -> None:
+        """Connections of another protocol, which get the faults of the node's links and are aborted with it."""
+        self._adopted.append((connections, abort))
 
     def add_listener(self, endpoint: Endpoint, router: Router, number: int) -> None:
         """Make a listener, which is bound later. Its number determines the ids of its connections."""
@@ -203,5 +191,5 @@ class NodeConnections:
             channel.close()
         for network in self._networks:
             network.close()
-        for link in self._zookeeper_links:
-            link.client.abort()
+        for _, abort in self._adopted:
+            abort()

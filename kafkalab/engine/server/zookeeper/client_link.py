@@ -9,7 +9,9 @@ from collections.abc import Callable, Collection, Mapping
 from kafkalab.engine.common.endpoints import Address
 from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.server.faulty_links import NodeLinks
+from kafkalab.engine.server.node_connections import NodeConnections
 from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.node_spec import NodeFailed
 from kafkalab.engine.server.zookeeper.linked import LinkedConnection
 from kafkalab.engine.zookeeper.client import ServerSocket, ZooKeeperClient
 
@@ -92,20 +94,23 @@ class ZooKeeperDialler:
         return () if self._latest is None or self._latest.is_gone else (self._latest,)
 
 
-class ZooKeeperLink(ZooKeeperDialler):
-    """The client of a broker or of a migrating controller. The node starts it, and closes or aborts it.
+def zookeeper_client(context: NodeContext, connections: NodeConnections) -> ZooKeeperClient:
+    """The client of a broker or of a migrating controller, not yet started. It is aborted with the node's connections.
 
-    :raises ValueError: when the node's ``zookeeper_connect`` is not a connect string.
+    :raises NodeFailed: when the node's ``zookeeper_connect`` is not a connect string.
     """
-
-    def __init__(self, context: NodeContext, links: NodeLinks, *, session_timeout_ms: int) -> None:
-        spec, machine = context.spec, context.machine
-        super().__init__(links, spec.zookeeper_servers)
-        self.client = ZooKeeperClient(
+    spec, machine = context.spec, context.machine
+    dialler = ZooKeeperDialler(connections.links, spec.zookeeper_servers)
+    try:
+        client = ZooKeeperClient(
             connect=spec.zookeeper_connect,
-            session_timeout_ms=session_timeout_ms,
+            session_timeout_ms=context.config.get_int("zookeeper.session.timeout.ms"),
             clock=machine.clock,
             rng=machine.rng,
-            dial=self.dial,
+            dial=dialler.dial,
             node_id=spec.node_id,
         )
+    except ValueError as error:
+        raise NodeFailed(str(error)) from error
+    connections.adopt(lambda: dialler.connections, client.abort)
+    return client

@@ -27,6 +27,7 @@ from kafkalab.engine.server.membership import Lifecycle
 from kafkalab.engine.server.node_connections import NodeConnections, broker_address
 from kafkalab.engine.server.node_context import NodeContext
 from kafkalab.engine.server.node_spec import NodeFailed
+from kafkalab.engine.server.zookeeper.client_link import zookeeper_client
 from kafkalab.engine.telemetry.zookeeper import SessionState, ZkBrokerKey, ZkBrokerLevel, ZkSessionChanged
 from kafkalab.engine.zk_broker.election import ControllerElection
 from kafkalab.engine.zk_broker.log_dir_events import LogDirEvents
@@ -53,7 +54,7 @@ async def ask_cluster_id(context: NodeContext, connections: NodeConnections) -> 
 
     :raises NodeFailed: when ZooKeeper does not answer, or the znode holds no id.
     """
-    client, proposed = connections.zookeeper_client(), uuid_to_text(random_uuid(context.machine.rng))
+    client, proposed = zookeeper_client(context, connections), uuid_to_text(random_uuid(context.machine.rng))
     answer: asyncio.Future[str | None] = context.loop.create_future()
 
     def prepare(change: SessionChange) -> None:
@@ -80,7 +81,7 @@ class ZooKeeperMembership:
         spec, config, clock = context.spec, context.config, context.machine.clock
         self._context = context
         self._connections = connections
-        self._client = connections.zookeeper_client()
+        self._client = zookeeper_client(context, connections)
         self._client.add_listener(self._session_changed)
         self._level = ZkBrokerLevel()
         self._settings = SettingsWatcher(self._client, clock, loader)

@@ -19,6 +19,7 @@ from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.server.membership import Lifecycle
 from kafkalab.engine.server.node_connections import NodeConnections, broker_address
 from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.server.zookeeper.client_link import zookeeper_client
 from kafkalab.engine.server.zookeeper.membership import ZooKeeperMembership
 from kafkalab.engine.zk_broker.election import ZOOKEEPER_METADATA_VERSION
 from kafkalab.engine.zk_broker.pusher import MetadataPusher
@@ -26,7 +27,7 @@ from kafkalab.engine.zk_broker.pusher import MetadataPusher
 
 def start_driver(context: NodeContext, connections: NodeConnections, controller: QuorumController) -> MigrationDriver:
     """The driver with its session. Every controller has one, so that a new leader need not connect first."""
-    spec, clock, client = context.spec, context.machine.clock, connections.zookeeper_client()
+    spec, clock, client = context.spec, context.machine.clock, zookeeper_client(context, connections)
 
     def make_pusher(image: MetadataImage) -> MetadataPusher:
         return MetadataPusher(
