@@ -404,7 +404,7 @@
     </message>
     <message>
       <source>Rules do not apply to ZooKeeper's requests.</source>
-      <translation type="unfinished" />
+      <translation>규칙은 주키퍼 요청에는 적용되지 않습니다.</translation>
     </message>
     <message>
       <source>A request with acks=0 has no response.</source>
