@@ -32,8 +32,11 @@ def inspect_ensemble(model: ClusterModel) -> Inspection:
 def controller_fact(model: ClusterModel) -> Fact:
     """The active controller of either mode."""
     node_id, is_broker = model.controller_id, model.is_zookeeper_mode
-    words = tr("{id} · epoch {epoch}").format(id=node_id, epoch=model.ensemble.controller_epoch if is_broker else model.quorum.epoch)
-    return Fact(tr("controller"), words if node_id >= 0 else tr("none"), link=Link.controller() if is_broker else Link.quorum())
+    # A client cannot ask for the epoch of a controller on ZooKeeper.
+    epoch = model.ensemble.controller_epoch if is_broker else model.quorum.epoch
+    words = tr("{id} · epoch {epoch}").format(id=node_id, epoch=epoch) if epoch else str(node_id)
+    link = Link.controller() if is_broker else Link.quorum()
+    return Fact(tr("controller"), words if node_id >= 0 else tr("none"), link=link if model.exists(link) else None)
 
 
 def server_facts(model: ClusterModel, node: Node) -> list[Fact]:

@@ -186,7 +186,7 @@ class ClusterModel:
     @property
     def has_quorum(self) -> bool:
         """Whether the cluster has a KRaft quorum, with a leader or not. During a migration it has an ensemble too."""
-        return not self.has_ensemble or bool(self.controllers)
+        return not self.is_zookeeper_mode or bool(self.controllers)
 
     @property
     def is_zookeeper_mode(self) -> bool:
@@ -234,7 +234,11 @@ class ClusterModel:
         """The state of a broker's ZooKeeper session; None if it has none and needs none, or has not come to open one."""
         session = self.ensemble.session_of(node.node_id)
         is_missed = node.state is not NodeState.STARTING and (node.node_id in self.ensemble.beliefs or self.is_zookeeper_mode)
-        return self.ensemble.session_sign(session, now_ms) if node.is_broker and (session is not None or is_missed) else None
+        return (
+            self.ensemble.session_sign(session, now_ms)
+            if node.is_broker and self.has_ensemble and (session is not None or is_missed)
+            else None
+        )
 
     def connections_of(self, node_id: int) -> int:
         """How many connections that a node accepted are open."""

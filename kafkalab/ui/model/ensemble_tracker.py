@@ -38,7 +38,10 @@ class EnsembleTracker:
         """Whether the brokers elect the controller. In a migration that ends when a KRaft controller makes ``/controller`` persistent."""
         nodes, seat = self._nodes.by_id.values(), self._ensemble.znode(CONTROLLER_PATH)
         is_taken_over = seat is not None and not seat.owner and any(node.is_controller for node in nodes)
-        return not is_taken_over and any(node.is_zookeeper for node in nodes)
+        if any(node.is_zookeeper for node in nodes):
+            return not is_taken_over
+        # Of an attached cluster only the controller is known.
+        return bool(self._ensemble.beliefs) and not any(node.is_controller for node in nodes)
 
     def _state_changed(self, event: zk.EnsembleStateChanged, change: ChangeSet) -> None:
         if (member := self._ensemble.members.get(event.node_id)) is not None:
@@ -134,7 +137,7 @@ class EnsembleTracker:
         """Find the ensemble's leader and the controller."""
         ensemble = self._ensemble
         servers = [node.node_id for node in self._nodes.by_id.values() if node.is_zookeeper]
-        if not servers and not ensemble.epoch:
+        if not (servers or ensemble.epoch or ensemble.beliefs or self.had_controller):
             return
         before = ensemble.leader_id, ensemble.controller_id
         leaders = [(one.epoch, node_id) for node_id, one in ensemble.members.items() if one.state == "leading"]
@@ -147,7 +150,7 @@ class EnsembleTracker:
         epoch, broker_id = max(claims, default=(-1, -1))
         is_in_charge = self.is_in_charge
         # A controller that reaches no server can change nothing, though it holds /controller until its session expires.
-        is_present = not self._nodes.is_away(broker_id) and self._faults.cut_off_from(broker_id, servers) != servers
+        is_present = not self._nodes.is_away(broker_id) and not (servers and self._faults.cut_off_from(broker_id, servers) == servers)
         is_acting = is_in_charge and epoch >= ensemble.controller_epoch and epoch > self._expired_epoch and is_present
         ensemble.controller_id, ensemble.controller_epoch = broker_id if is_acting else -1, max(epoch, ensemble.controller_epoch)
         self.had_controller |= is_acting

@@ -129,7 +129,7 @@ class FailoverView(TimeView):
         return self._axis_y() - TOP
 
     def _has_steps(self) -> bool:
-        return self.height() >= STEPS_FROM and any(office.link == Link.controller() for office in self._offices)
+        return self.height() >= STEPS_FROM and {Link.ensemble(), Link.controller()} <= {office.link for office in self._offices}
 
     def _axis_y(self) -> float:
         return self.height() - AXIS_HEIGHT - STEPS_HEIGHT * self._has_steps()
@@ -387,7 +387,8 @@ class FailoverView(TimeView):
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
             else:
-                texts = (tr("{id} · epoch {epoch}").format(id=office.holder_name(band.leader), epoch=band.epoch), str(band.leader))
+                name = office.holder_name(band.leader)
+                texts = (tr("{id} · epoch {epoch}").format(id=name, epoch=band.epoch) if band.epoch else name, name, str(band.leader))
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
                 if band is not office.bands[0]:
                     self._elected.append((rect, Moment(office.link, band.start_ms), self.theme.text))

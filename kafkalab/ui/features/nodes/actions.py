@@ -22,7 +22,7 @@ def add_actions(context: WindowContext) -> None:
         return tr("No broker is the controller.") if cluster.is_zookeeper_mode else tr("The quorum has no leader.")
 
     def has_only_quorum() -> bool:
-        return not cluster.has_ensemble
+        return cluster.has_quorum and not cluster.has_ensemble
 
     def why_broker_stays() -> str:
         link, node = context.selection.link, context.node
