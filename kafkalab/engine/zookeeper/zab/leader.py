@@ -34,6 +34,15 @@ class Learner:
     acked_zxid: int | None = None
     """None until it has entered the epoch."""
     silent_beats: int = 0
+    awaited_zxid: int = 0
+    awaited_beats: int = 0
+    """For how long it has not acknowledged ``awaited_zxid``. Behind a slow link it is never silent, and its queue would grow."""
+
+    def beat(self, last_zxid: int) -> None:
+        self.silent_beats += 1
+        self.awaited_beats += 1
+        if self.acked_zxid is not None and self.acked_zxid >= self.awaited_zxid:
+            self.awaited_zxid, self.awaited_beats = last_zxid, 0
 
 
 class ZabLeader(ZabRole):
@@ -75,8 +84,9 @@ class ZabLeader(ZabRole):
             member.look(translatable("no majority has synchronized with it in time"))
             return
         for peer_id, learner in list(self._learners.items()):
-            learner.silent_beats += 1
-            if self._is_overdue(learner.silent_beats, is_up_to_date=learner.acked_zxid is not None):
+            learner.beat(self._history.last_zxid)
+            is_silent = self._is_overdue(learner.silent_beats, is_up_to_date=learner.acked_zxid is not None)
+            if is_silent or self._is_overdue(learner.awaited_beats, is_up_to_date=False):
                 member.disconnect(peer_id)
                 del self._learners[peer_id]
             elif learner.acked_zxid is not None:

@@ -141,6 +141,19 @@ def test_a_write_is_acknowledged_when_a_majority_has_synced_it() -> None:
     assert first.values == ["a"]
 
 
+def test_a_follower_that_answers_pings_but_falls_behind_by_init_limit_is_dropped() -> None:
+    ensemble = ZabEnsemble(3)
+    first = ensemble.settle()
+    ensemble.slow_disks = {1: 5_000}
+    write(ensemble, first, "a")
+    ensemble.clock.advance(CONFIG.tick_ms * (CONFIG.init_limit - 1))
+    assert first.zab.synced_followers == (1, 2)
+    ensemble.clock.advance(CONFIG.tick_ms * 3)
+    assert first.zab.synced_followers == (2,)
+    ensemble.clock.advance(5_000)
+    assert ensemble.settle().zab.epoch == 1
+
+
 def test_writes_that_arrive_during_a_sync_share_the_next() -> None:
     ensemble = ZabEnsemble(1)
     server = ensemble.settle()
