@@ -35,7 +35,7 @@ ON_ZOOKEEPER: Final[Side] = "ours"
 BESIDE: Final[Side] = "Kafka"
 """Apache ZooKeeper, or KRaft mode."""
 WRITE_S: Final = 4.0
-WARM_UP_ROUNDS: Final = 2
+WARM_UP_ROUNDS: Final = 5
 """The JVMs compile meanwhile."""
 LOADS: Final = {
     "3 sessions with one write in flight each": (3, 1),
