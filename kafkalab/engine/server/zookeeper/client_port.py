@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import itertools
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
 
@@ -142,14 +143,18 @@ class ZkAcceptedConnection(LinkedConnection):
 
 
 class ZkClientPort:
-    """The listening socket and its connections."""
+    """The listening socket and its connections.
 
-    def __init__(self, server: ZooKeeperServer, links: NodeLinks, capture: NodeCapture) -> None:
+    :param has_room: says whether the process has a descriptor to spare. If not, a new connection is reset, and its client tries again.
+    """
+
+    def __init__(self, server: ZooKeeperServer, links: NodeLinks, capture: NodeCapture, has_room: Callable[[], bool] | None) -> None:
         self.server = server
         self.capture = capture
         self.connection_ids = itertools.count(1)
         self.connections: dict[ZkAcceptedConnection, None] = {}
         self._links = links
+        self._has_room = has_room
         self._listening: asyncio.Server | None = None
         self._is_closed = False
 
@@ -163,7 +168,7 @@ class ZkClientPort:
     def opened(self, connection: ZkAcceptedConnection) -> None:
         self.connections[connection] = None
         self.capture.opened(connection)
-        if self._is_closed:
+        if self._is_closed or (self._has_room is not None and not self._has_room()):
             connection.reset()
 
     def close(self) -> None:

@@ -76,7 +76,7 @@ class ZooKeeperNode:
         self.capture = NodeCapture(spec, clock, sink, MetadataImage(), lambda: self._port.connections, ZkTap)
         self.rules = RuleGate(spec.node_id, clock, sink, spec.rules)
         """Takes the cluster's rules as on every node. They name Kafka's requests, so none can hit here."""
-        self._port = ZkClientPort(self.server, self._links, self.capture)
+        self._port = ZkClientPort(self.server, self._links, self.capture, machine.has_room_for_connection)
 
     def _connections(self) -> Iterable[Subject]:
         return (*self._peers.connections, *self._port.connections)
