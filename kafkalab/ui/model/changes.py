@@ -33,6 +33,7 @@ class Part(StrEnum):
     FINDINGS = "findings"
     LEDGER = "ledger"  # its counts or entries
     LEDGER_ENTRIES = "ledger_entries"
+    MIGRATION = "migration"  # from ZooKeeper to KRaft
     DROPPED = "dropped"  # the count of dropped events
 
 

@@ -31,6 +31,7 @@ from kafkalab.ui.model.groups import Groups
 from kafkalab.ui.model.health import Health, blame_machine, judge, judge_zookeeper, voters_of
 from kafkalab.ui.model.ledger import LedgerBook
 from kafkalab.ui.model.links import Link, LinkKind
+from kafkalab.ui.model.migration import MigrationProgress
 from kafkalab.ui.model.nodes import Nodes
 from kafkalab.ui.model.notice import Notice, compose_notice, starvation_notice
 from kafkalab.ui.model.outages import Outages
@@ -111,6 +112,7 @@ class ClusterModel:
         self.peer_links: Final = self._clients.peer_links  # by (the node that accepted, the node that connected)
 
         self._timeline = TimelineRows(WindowVoice(self.node_name))
+        self.migration: Final = MigrationProgress(self._timeline)
         self._partition_narrator = PartitionNarrator(self._timeline, self.failover, self._partitions, self.node_name)
         self._node_narrator = NodeNarrator(self._timeline, self.failover, self.nodes, self._outages, self.node_name)
         self._group_narrator = GroupNarrator(self._timeline, self.node_name)
@@ -146,6 +148,7 @@ class ClusterModel:
             **LedgerNarrator(self._timeline).event_writers,
             **HandshakeNarrator(self._timeline).event_writers,
             **EnsembleNarrator(self._timeline).event_writers,
+            **self.migration.event_writers,
             **fault_narrator.event_writers,
             FailureNoted: self._write_failure,
             ScenarioStepped: self._write_step,
@@ -431,6 +434,7 @@ class ClusterModel:
         self.refusals.update((key, level) for key, level in kinds.get("refusals", ()) if level is not None)
         self._apply_rules(kinds, change)
         self.ledger.apply_levels(kinds, change)
+        self.migration.apply_levels(kinds, change)
         for _, found in kinds.get("findings", ()):
             self.findings = () if found is None else found.findings
             change.parts.add(Part.FINDINGS)

@@ -1,0 +1,1 @@
+"""The migration from ZooKeeper to KRaft, step by step."""

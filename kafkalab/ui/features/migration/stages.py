@@ -1,0 +1,161 @@
+"""The stages of a migration in words, and how far each is."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from kafkalab.engine.common.metadata_mode import MetadataMode
+from kafkalab.engine.migration.steps import is_final, is_handing_back, next_move
+from kafkalab.engine.telemetry.migration import DriverState, MigrationLevel, MigrationStep
+from kafkalab.engine.telemetry.wording import words_of
+from kafkalab.engine.telemetry.wording.migration import state_words, step_words
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.timeline.rows import dots
+from kafkalab.ui.model.timeline.voice import WindowVoice
+
+
+class MigrationStage(NamedTuple):
+    """One row of the panel."""
+
+    title: str
+    sentence: str
+    is_done: bool
+    progress: str = ""
+
+
+class MigrationOutline:
+    """The migration at the moment on show."""
+
+    def __init__(self, cluster: ClusterModel, level: MigrationLevel) -> None:
+        self.level = level
+        self._cluster = cluster
+        self._modes = level.modes
+        self._say = WindowVoice(cluster.node_name)
+        self._driver_id, self._driver = cluster.migration.driver or (-1, None)
+        self._next = next_move(level.modes)
+        self.is_final = is_final(level.modes)
+        self.is_copied = self.is_final or (bool(level.modes.controllers) and cluster.migration.is_copied)
+
+    # --- what can be done ------------------------------------------------------------------------
+
+    @property
+    def why_not_forward(self) -> str:
+        """Why the migration cannot be continued now; empty if it can."""
+        return self._why_busy or (tr("The migration is complete.") if self._next is None else "")
+
+    @property
+    def why_not_back(self) -> str:
+        """Why it cannot be rolled back now; empty if it can."""
+        if self.is_final:
+            return tr("The migration is final: ZooKeeper no longer gets the changes of the metadata.")
+        return self._why_busy or ("" if self._modes.controllers else tr("The migration has not begun."))
+
+    @property
+    def _why_busy(self) -> str:
+        return tr("A step is in progress.") if self.level.is_busy else ""
+
+    def would_finalize(self, until: str, *, one_step: bool) -> bool:
+        """Whether the command with these arguments passes the point of no return."""
+        if self._next is None or self.is_final or until != "end":
+            return False
+        return not one_step or self._next.step is MigrationStep.FINALIZE_CONTROLLER
+
+    # --- words -----------------------------------------------------------------------------------
+
+    @property
+    def status(self) -> str:
+        """What happens now, or what comes next."""
+        level = self.level
+        if level.is_busy:
+            doing = "" if level.step is None else tr("Now: {step}").format(step=step_words(level.step, level.node_ids, self._say))
+            return dots(doing, level.obstacle and tr("waiting, because {reason}").format(reason=tr_message(level.obstacle)))
+        if level.obstacle:
+            return tr("Stopped: {reason}. Any of the buttons continues.").format(reason=tr_message(level.obstacle))
+        if self._next is None:
+            return tr("The migration is complete.")
+        if self._next.step is MigrationStep.FINALIZE_CONTROLLER:
+            return tr("Next: restart the controllers without the migration flag, and stop ZooKeeper")
+        return tr("Next: {step}").format(step=step_words(self._next.step, self._next.node_ids, self._say))
+
+    @property
+    def headline(self) -> str:
+        """Where the metadata lives."""
+        if self.is_final:
+            return tr("The metadata lives in KRaft")
+        return tr("The metadata lives in KRaft, and ZooKeeper has a copy") if self.is_copied else tr("The metadata lives in ZooKeeper")
+
+    @property
+    def of_zookeeper(self) -> str:
+        """What ZooKeeper does."""
+        if self.is_final:
+            return tr("No longer written to.") if self._modes.ensemble else tr("Stopped. Its files are still in the cluster's folder.")
+        if not self.is_copied:
+            return tr("Holds the metadata. A broker is the controller.")
+        if self._driver is None or self._driver.zookeeper_offset < 0:
+            return tr("Has a copy, which may lack the latest changes.")
+        text = tr("Has the changes up to offset {offset} of {latest}.")
+        return text.format(offset=self._driver.zookeeper_offset, latest=self._driver.kraft_offset)
+
+    @property
+    def of_kraft(self) -> str:
+        """What the controllers do."""
+        if self.is_final:
+            return tr("Holds the metadata in __cluster_metadata.")
+        if self._driver is None:
+            return tr("The quorum has no leader.") if self._modes.controllers else tr("No controllers yet.")
+        return dots(state_words(self._driver.state, self._driver_id, self._say), self._driver.state.value)
+
+    def brokers_in(self, *modes: MetadataMode) -> str:
+        """The brokers that run in these modes."""
+        ids = [str(node_id) for node_id, mode in sorted(self._modes.brokers.items()) if mode in modes]
+        return tr("Brokers in this mode: {ids}").format(ids=", ".join(ids) or "–")
+
+    @property
+    def stages(self) -> list[MigrationStage]:
+        """The stages in their order."""
+        modes, copied = self._modes, self._cluster.migration.copied
+        count = len(modes.brokers)
+        flagged = sum(mode is not MetadataMode.ZOOKEEPER for mode in modes.brokers.values())
+        converted = sum(mode is MetadataMode.KRAFT for mode in modes.brokers.values())
+        writes_both = self._driver is not None and self._driver.state is DriverState.DUAL_WRITE
+
+        def share(done: int) -> str:
+            return tr("{done} of {count}").format(done=done, count=count) if done else ""
+
+        return [
+            MigrationStage(
+                tr("Controllers join"),
+                tr("KRaft controllers start with the migration flag and an empty log. They change nothing yet."),
+                bool(modes.controllers),
+                ", ".join(map(str, modes.controllers)),
+            ),
+            MigrationStage(
+                tr("Brokers register"),
+                tr("Each broker restarts with the flag. It stays in ZooKeeper mode, and also sends heartbeats to the controllers."),
+                flagged == count,
+                share(flagged),
+            ),
+            MigrationStage(
+                tr("The metadata is copied"),
+                tr("The active controller takes /controller for good, and writes the znodes to its log in one transaction."),
+                self.is_copied,
+                dots(*words_of(copied, self._say).details) if copied is not None and self.is_copied else "",
+            ),
+            MigrationStage(
+                tr("Both stores are written"),
+                tr("Each change is committed in KRaft, then written to ZooKeeper and pushed to brokers in ZooKeeper mode."),
+                self.is_final or (self.is_copied and not is_handing_back(modes) and (writes_both or converted > 0)),
+            ),
+            MigrationStage(
+                tr("Brokers restart on KRaft"),
+                tr("One at a time, with their logs, once all partitions are in sync. A rollback is still possible."),
+                converted == count,
+                share(converted),
+            ),
+            MigrationStage(
+                tr("ZooKeeper is let go"),
+                tr("The controllers restart without the flag, and ZooKeeper stops. There is no way back from here."),
+                not modes.ensemble,
+            ),
+        ]
