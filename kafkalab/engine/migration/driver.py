@@ -96,6 +96,10 @@ class MigrationDriver:
         self._controller.resigned()
         self._sink.level(MigrationDriverKey(self._controller.node_id), None)
 
+    def leave(self) -> None:
+        """The node shuts down: end the session, which would otherwise expire."""
+        self._client.close()
+
     def close(self) -> None:
         """Stop writing and pushing."""
         self._end_attempt()

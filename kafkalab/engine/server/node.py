@@ -389,6 +389,8 @@ class KafkaNode:
         self._connections.stop_accepting()
         if self._broker is not None:
             self._broker.shutdown()
+        if self.migration_driver is not None:
+            self.migration_driver.leave()
         if self._zookeeper is not None:
             self._zookeeper.leave(lambda: self._disconnect(on_stopped))
         elif self._raft is None:
