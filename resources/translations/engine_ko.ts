@@ -5418,23 +5418,23 @@
     <name>kafkalab/engine/zk_broker/registration.py</name>
     <message>
       <source>Timed out waiting for a connection to ZooKeeper at {address}</source>
-      <translation type="unfinished" />
+      <translation>{address}의 주키퍼에 연결하기를 기다리다 시간이 초과되었습니다</translation>
     </message>
     <message>
       <source>Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Check zookeeper.connect.</source>
-      <translation type="unfinished" />
+      <translation>브로커 {broker_id}에는 클러스터 {cluster_id}의 로그가 있지만 주키퍼는 이 클러스터를 알지 못합니다. zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
       <source>The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect.</source>
-      <translation type="unfinished" />
+      <translation>브로커는 클러스터 {cluster_id}에 속하지만 주키퍼의 /cluster/id에는 {other}이(가) 있습니다. zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
       <source>{path} belongs to another session: a second broker has this id, or its former process has not expired yet</source>
-      <translation type="unfinished" />
+      <translation>{path}은(는) 다른 세션의 것입니다: 같은 ID의 브로커가 또 있거나 이전 프로세스의 세션이 아직 만료되지 않았습니다</translation>
     </message>
     <message>
       <source>ZooKeeper refuses to create {path} (error {code})</source>
-      <translation type="unfinished" />
+      <translation>주키퍼가 {path} 생성을 거부합니다(오류 {code})</translation>
     </message>
   </context>
   <context>
