@@ -5441,65 +5441,65 @@
     <name>kafkalab/engine/zookeeper/zab/follower.py</name>
     <message>
       <source>leader {leader} has not answered in time</source>
-      <translation type="unfinished" />
+      <translation>리더 {leader}이(가) 제때 응답하지 않음</translation>
     </message>
     <message>
       <source>the connection to leader {leader} was closed</source>
-      <translation type="unfinished" />
+      <translation>리더 {leader}와(과)의 연결이 닫힘</translation>
     </message>
     <message>
       <source>server {leader} does not lead</source>
-      <translation type="unfinished" />
+      <translation>서버 {leader}은(는) 리더가 아님</translation>
     </message>
     <message>
       <source>its history does not fit that of leader {leader}</source>
-      <translation type="unfinished" />
+      <translation>트랜잭션 이력이 리더 {leader}의 이력과 맞지 않음</translation>
     </message>
     <message>
       <source>leader {leader} has sent a damaged proposal</source>
-      <translation type="unfinished" />
+      <translation>리더 {leader}이(가) 손상된 제안을 보냄</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/engine/zookeeper/zab/leader.py</name>
     <message>
       <source>no majority has synchronized with it in time</source>
-      <translation type="unfinished" />
+      <translation>과반수가 제때 동기화하지 않음</translation>
     </message>
     <message>
       <source>no majority has answered within syncLimit</source>
-      <translation type="unfinished" />
+      <translation>syncLimit 안에 과반수가 응답하지 않음</translation>
     </message>
     <message>
       <source>the connections to its majority were closed</source>
-      <translation type="unfinished" />
+      <translation>과반수와의 연결이 닫힘</translation>
     </message>
     <message>
       <source>server {server} has won another election</source>
-      <translation type="unfinished" />
+      <translation>서버 {server}이(가) 다른 선출에서 이김</translation>
     </message>
     <message>
       <source>server {server} has accepted a higher epoch</source>
-      <translation type="unfinished" />
+      <translation>서버 {server}이(가) 더 높은 에포크를 수락함</translation>
     </message>
     <message>
       <source>server {server} has a newer history</source>
-      <translation type="unfinished" />
+      <translation>서버 {server}의 트랜잭션 이력이 더 최신임</translation>
     </message>
     <message>
       <source>the zxids of its epoch are used up</source>
-      <translation type="unfinished" />
+      <translation>현재 에포크의 zxid를 모두 사용함</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/engine/zookeeper/zab/node.py</name>
     <message>
       <source>it has started</source>
-      <translation type="unfinished" />
+      <translation>서버가 시작됨</translation>
     </message>
     <message>
       <source>the transaction log in {path} cannot be used: {reason}</source>
-      <translation type="unfinished" />
+      <translation>{path}의 트랜잭션 로그를 사용할 수 없습니다: {reason}</translation>
     </message>
   </context>
 </TS>
