@@ -7,7 +7,7 @@ from typing import Final
 from kafkalab.engine.client.quorum import METADATA_QUORUM
 from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.common.ids import uuid_to_text
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.telemetry.levels import PartitionKey, PartitionLevel, QuorumKey, QuorumLevel
 from kafkalab.engine.telemetry.zookeeper import ZkBrokerKey, ZkBrokerLevel
 
@@ -40,6 +40,8 @@ def survey_controller(survey: BrokerSurvey) -> None:
     # Services without DescribeQuorum name any broker as the controller. Only a broker on ZooKeeper takes LeaderAndIsr.
     if survey.node_id is not None and survey.client.version(survey.node_id, ApiKey.LEADER_AND_ISR) is not None:
         survey.levels[ZkBrokerKey(survey.node_id)] = ZkBrokerLevel(controller_id=survey.node_id)
+        # It has no quorum, so nothing is missing.
+        survey.gaps.pop(API_SPECS[ApiKey.DESCRIBE_QUORUM].name, None)
     for topic in survey.ask(ApiKey.LIST_PARTITION_REASSIGNMENTS, {"topics": None}, "topics"):
         for one in topic.partitions:
             moves = PartitionLevel(
