@@ -9,12 +9,13 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.levels import Level, LevelKey
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeRemoved, NodeSighted
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
+from kafkalab.engine.telemetry.zookeeper import EnsembleLeaderElected
 
 _LASTING: Final = frozenset(
     {
         *(ev.NodeStarted, ev.NodeStopped, ev.NodeKilled, ev.NodeCrashed, ev.NodePaused, ev.NodeResumed, NodeSighted, NodeRemoved),
         *(ev.BrokersAbsent, ev.BrokerRegistered, ev.BrokerFenced, ev.BrokerUnfenced, ev.QuorumLeaderElected, ev.LogDirectoryFailed),
-        *(ContactMade, ContactLost, StarvationBegan, StarvationEnded),
+        *(ContactMade, ContactLost, StarvationBegan, StarvationEnded, EnsembleLeaderElected),
     }
 )
 """Events that tell what no level does, such as that a node is down. The last of each class and node stays."""

@@ -9,6 +9,7 @@ from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Node
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.terms import as_term
 from kafkalab.ui.theme.formats import format_count, format_ms, join_names
 
 
@@ -16,11 +17,11 @@ def inspect_ensemble(model: ClusterModel) -> Inspection:
     """The ensemble's leader, its size, and the controller."""
     ensemble = model.ensemble
     if ensemble.leader_id >= 0:
-        shown = Inspection("ZooKeeper", tr("leader {id}").format(id=ensemble.leader_id), Tone.ACCENT)
+        shown = Inspection(tr("ZooKeeper"), tr("leader {id}").format(id=ensemble.leader_id), Tone.ACCENT)
     else:
-        shown = Inspection("ZooKeeper", "✕ " + tr("no leader"), Tone.ERROR)
+        shown = Inspection(tr("ZooKeeper"), "✕ " + tr("no leader"), Tone.ERROR)
     shown.facts = [
-        Fact("zookeeper.connect", ",".join(node.address for node in model.zookeepers)),
+        Fact("zookeeper.connect", ",".join(node.address for node in model.zookeepers if node.address)),
         Fact(tr("epoch"), format_count(ensemble.epoch)),
         Fact(tr("znodes"), format_count(len(ensemble.znodes))),
         Fact(tr("sessions"), format_count(len(ensemble.sessions))),
@@ -46,7 +47,7 @@ def server_facts(model: ClusterModel, node: Node) -> list[Fact]:
         return []
     role, tone = ensemble.role_of(node.node_id)
     clients = ensemble.clients.get(node.node_id)
-    connected = [ensemble.owner_name(session_id) for session_id, _ in clients.connected] if clients else []
+    connected = sorted(ensemble.owner_name(session_id) for session_id, _ in clients.connected) if clients else []
     return [
         Fact(tr("role"), role, Tone.TEXT if tone is Tone.MUTED else tone, Link.ensemble()),
         Fact(tr("last zxid"), hexadecimal(member.last_zxid), tip=tr("The upper half is the epoch, and the lower half counts its writes.")),
@@ -60,12 +61,12 @@ def session_facts(model: ClusterModel, node: Node, now_ms: float) -> list[Fact]:
     if (sign := model.session_sign_of(node, now_ms)) is None:
         return []
     ensemble = model.ensemble
-    facts = [Fact("ZooKeeper", sign.words, Tone.TEXT if sign.tone is Tone.MUTED else sign.tone, Link.ensemble())]
+    facts = [Fact(tr("ZooKeeper"), sign.words, Tone.TEXT if sign.tone is Tone.MUTED else sign.tone, Link.ensemble())]
     if (session := ensemble.session_of(node.node_id)) is not None:
         server_id = ensemble.server_of(session.session_id)
         facts += [
             Fact(tr("session id"), hexadecimal(session.session_id)),
-            Fact(tr("session timeout"), format_ms(session.timeout_ms), tip="zookeeper.session.timeout.ms"),
+            Fact(as_term(tr("session timeout"), "zookeeper-session"), format_ms(session.timeout_ms), tip="zookeeper.session.timeout.ms"),
             Fact(tr("connected to"), model.node_name(server_id) if server_id >= 0 else tr("none"), prose=True),
         ]
     belief = ensemble.beliefs.get(node.node_id)

@@ -9,6 +9,7 @@ from kafkalab.engine.why.zookeeper import succession
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.states import Tone
+from kafkalab.ui.terms import unmarked
 from kafkalab.ui.theme.formats import and_list, format_clock_second, format_ms, format_seconds
 
 
@@ -33,7 +34,7 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     race = tr("{node} won against {ids}") if lost else tr("{node} won")
     told = (
         (tr("Session closed") if ended and not ended.is_expired else tr("Session expired"), ended, tr("of {node}").format(node=name)),
-        (tr("/controller gone"), vacant, tr("watches fire")),
+        (unmarked(tr("/controller gone")), vacant, tr("watches fire")),
         (tr("Race"), won, won and race.format(node=cluster.node_name(won.node_id), ids=and_list(sorted({one.node_id for one in lost})))),
         (tr("State read"), read, read and trn("{n} znode", "{n} znodes", read.znodes)),
         (tr("State pushed"), pushed, pushed and trn("{n} partition", "{n} partitions", pushed.partitions)),
@@ -46,7 +47,7 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
             steps.append(FailoverStep(title, event, "+" + format_ms(max(event.at_ms - last_ms, 0.0)), detail or "", Tone.TEXT))
             last_ms = max(last_ms, event.at_ms)
         elif done and at < done[-1]:
-            steps.append(FailoverStep(title, None, "", tr("skipped"), Tone.MUTED))
+            steps.append(FailoverStep(title, None, "", tr("not needed"), Tone.MUTED))
         elif at == (done[-1] + 1 if done else 0) and former is cluster.failover.controller[-2]:
             steps.append(FailoverStep(title, None, "+" + format_ms(max(cluster.now_ms - last_ms, 0.0)), tr("waiting"), Tone.WARN))
         else:

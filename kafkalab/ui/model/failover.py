@@ -168,7 +168,7 @@ class FailoverHistory:
     def offices(self, since_ms: float = 0.0) -> list[OfficeRow]:
         """The rows above those of the partitions, as far as they reach beyond a time."""
         rows = (
-            OfficeRow("ZooKeeper", tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
+            OfficeRow(tr("ZooKeeper"), tr("the ensemble"), translatable("ZooKeeper {id}"), Link.ensemble(), self.ensemble),
             OfficeRow(tr("controller"), tr("the cluster"), translatable("broker {id}"), Link.controller(), self.controller),
             OfficeRow(tr("quorum"), tr("the quorum"), translatable("controller {id}"), Link.quorum(), self.quorum),
         )

@@ -40,7 +40,7 @@ _NAMES: Final = {
     LinkKind.FINDING: "{name}",
     LinkKind.CLUSTER: translatable("cluster"),
     LinkKind.QUORUM: translatable("quorum"),
-    LinkKind.ENSEMBLE: "ZooKeeper",
+    LinkKind.ENSEMBLE: translatable("ZooKeeper"),
     LinkKind.FAILOVER: translatable("failover"),
     LinkKind.NODE: translatable("node {id}"),
     LinkKind.REPLICA: translatable("{name}-{partition} on broker {id}"),

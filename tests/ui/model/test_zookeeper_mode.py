@@ -80,7 +80,7 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
     cluster.run(model, 100)
     assert (model.health.text, model.controller_id) == ("Healthy", 3)
     assert [step.detail for step in controller_steps(model, model.now_ms)[1]][:3] == [
-        "skipped",
+        "not needed",
         "watches fire",
         "broker 3 won against 1 and 2",
     ]

@@ -30,7 +30,7 @@ def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[Failo
     """Returns the regions of the steps that are done. A click on one asks why it happened."""
     small, figures, strong = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX), ui_font(semibold=True)
     if not steps:
-        words = tr("Kill the broker that is the controller, and the steps of its failover appear here.")
+        words = tr("When the controller changes, the steps of its failover appear here.")
         draw_text(painter, area, words, ui_font(), theme.muted, CENTRE)
         return []
     draw_text(painter, line_rect(area.left(), area.top() + 10, area.width()), headline, ui_font(13, semibold=True), theme.text)

@@ -31,7 +31,7 @@ def isolations_from_kinds(cluster: ClusterModel, node_id: int) -> dict[str, Call
     """The isolations of a node from all ZooKeeper servers, all controllers and all brokers, by a name for those nodes."""
     found: dict[str, Call | Several] = {}
     if sum(node.node_id != node_id for node in cluster.zookeepers) > 1:
-        found["ZooKeeper"] = call("isolate", node_id, ZOOKEEPER)
+        found[tr("ZooKeeper")] = call("isolate", node_id, ZOOKEEPER)
     for nodes, from_all, from_others in (
         (
             cluster.controllers,

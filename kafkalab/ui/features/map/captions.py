@@ -38,10 +38,10 @@ _TAGS: Final = {
 def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None:
     """Name each row above its left end. They can be drawn again, as is needed after the wires."""
     font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
-    kinds = " · ".join(dict.fromkeys("ZooKeeper" if one.node.is_zookeeper else tr("Controllers") for one in layout.hexes))
+    kinds = " · ".join(dict.fromkeys(tr("ZooKeeper") if one.node.is_zookeeper else tr("Controllers") for one in layout.hexes))
     rows = [(kinds, one.centre.y() - one.radius) for one in layout.hexes[:1]]
     # The sessions stand on the upper edges of the cards.
-    rows += [(tr("Brokers"), one.rect.top() - 10 * ("ZooKeeper" in kinds)) for one in layout.cards[:1]]
+    rows += [(tr("Brokers"), one.rect.top() - 10 * any(place.node.is_zookeeper for place in layout.hexes)) for one in layout.cards[:1]]
     rows += [(tr("Clients"), one.rect.top()) for one in layout.clients[:1]]
     for name, top in rows:
         rect = line_rect(MARGIN, round(top) - 10, round(text_width(name, font)) + 2, 16)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QWidget
 
+from kafkalab.ui.language import tr
 from kafkalab.ui.model.links import LinkKind
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage import CLUSTER
@@ -18,6 +19,6 @@ def install(context: WindowContext) -> None:
         return ZooKeeperView(context)
 
     tab = context.add_tab(
-        CLUSTER, "zookeeper", "ZooKeeper", build, order=28, shows=[LinkKind.ENSEMBLE], help_page="zookeeper.md#in-the-window"
+        CLUSTER, "zookeeper", tr("ZooKeeper"), build, order=28, shows=[LinkKind.ENSEMBLE], help_page="zookeeper.md#in-the-window"
     )
     tab.is_about, tab.is_offered = LinkKind.ENSEMBLE, lambda: context.cluster.has_ensemble

@@ -117,7 +117,7 @@ class ZooKeeperView(StageView):
         self.tree.viewport().update()
         watches = trn("{n} watch", "{n} watches", sum(map(len, self.tree.watches.values())))
         self.count.set_text(f"{trn('{n} znode', '{n} znodes', len(ensemble.znodes))} · {watches}")
-        self.address.set_text(",".join(node.address for node in self._cluster.zookeepers))
+        self.address.set_text(",".join(node.address for node in self._cluster.zookeepers if node.address))
         self.servers.set_rows(self._cluster.zookeepers)
         self.sessions.set_rows(sorted(ensemble.sessions.values(), key=lambda one: (one.broker_id < 0, one.broker_id, one.session_id)))
         self._show_znode()
