@@ -1053,7 +1053,7 @@
     </message>
     <message>
       <source>No broker is the controller.</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러인 브로커가 없습니다.</translation>
     </message>
     <message>
       <source>Moving the replicas of broker {broker_id}</source>
@@ -1102,7 +1102,7 @@
     </message>
     <message>
       <source>ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼</translation>
     </message>
     <message>
       <source>clients</source>
@@ -2639,7 +2639,7 @@
     </message>
     <message>
       <source>ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼</translation>
     </message>
     <message>
       <source>Kafka before KRaft: three ZooKeeper nodes, and a broker as controller. Short timeouts.</source>
@@ -5067,73 +5067,73 @@
     <name>kafkalab/engine/telemetry/wording/zookeeper.py</name>
     <message>
       <source>{name} looks for a leader</source>
-      <translation type="unfinished" />
+      <translation>{name}: 리더를 찾는 중</translation>
     </message>
     <message>
       <source>{name} synchronizes</source>
-      <translation type="unfinished" />
+      <translation>{name}: 동기화 중</translation>
     </message>
     <message>
       <source>{name} leads</source>
-      <translation type="unfinished" />
+      <translation>{name}: 리더가 됨</translation>
     </message>
     <message>
       <source>{name} follows {leader}</source>
-      <translation type="unfinished" />
+      <translation>{name}: {leader}의 팔로워가 됨</translation>
     </message>
     <message>
       <source>followed by {ids}</source>
-      <translation type="unfinished" />
+      <translation>팔로워 {ids}</translation>
     </message>
     <message>
       <source>{node} leads the ensemble, epoch {epoch}</source>
-      <translation type="unfinished" />
+      <translation>{node}: 앙상블의 리더, 에포크 {epoch}</translation>
     </message>
     <message>
       <source>SNAP: it got the whole tree</source>
-      <translation type="unfinished" />
+      <translation>SNAP: 트리 전체를 받음</translation>
     </message>
     <message>
       <source>TRUNC: it dropped proposals that were never committed</source>
-      <translation type="unfinished" />
+      <translation>TRUNC: 커밋되지 않은 제안을 버림</translation>
     </message>
     <message numerus="yes">
       <source>DIFF: it lacked {n} transactions</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>DIFF: 부족했던 트랜잭션 {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>client {id}</source>
-      <translation type="unfinished" />
+      <translation>클라이언트 {id}</translation>
     </message>
     <message>
       <source>deleted with it: {paths}</source>
-      <translation type="unfinished" />
+      <translation>함께 삭제됨: {paths}</translation>
     </message>
     <message>
       <source>{name} closed its ZooKeeper session</source>
-      <translation type="unfinished" />
+      <translation>{name}: 주키퍼 세션을 닫음</translation>
     </message>
     <message>
       <source>ZooKeeper heard nothing for {time}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼가 {time} 동안 소식을 받지 못함</translation>
     </message>
     <message>
       <source>the ZooKeeper session of {name} expired</source>
-      <translation type="unfinished" />
+      <translation>{name}의 주키퍼 세션 만료</translation>
     </message>
     <message>
       <source>{name} connected to ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>{name}: 주키퍼에 연결됨</translation>
     </message>
     <message>
       <source>{name} lost its connection to ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>{name}: 주키퍼 연결 끊김</translation>
     </message>
     <message>
       <source>{name} learnt that its session has expired</source>
-      <translation type="unfinished" />
+      <translation>{name}: 세션이 만료되었음을 알게 됨</translation>
     </message>
     <message>
       <source>session {id}</source>
@@ -5147,37 +5147,37 @@
     </message>
     <message>
       <source>/controller is gone</source>
-      <translation type="unfinished" />
+      <translation>/controller 사라짐</translation>
     </message>
     <message>
       <source>the watch of {name} fired</source>
-      <translation type="unfinished" />
+      <translation>{name}의 워치가 발동함</translation>
     </message>
     <message>
       <source>{name} is the controller, epoch {epoch}</source>
-      <translation type="unfinished" />
+      <translation>{name}: 컨트롤러가 됨, 에포크 {epoch}</translation>
     </message>
     <message>
       <source>it was the first to create /controller</source>
-      <translation type="unfinished" />
+      <translation>/controller를 가장 먼저 생성함</translation>
     </message>
     <message>
       <source>{name} was faster</source>
-      <translation type="unfinished" />
+      <translation>{name}이(가) 더 빨랐음</translation>
     </message>
     <message>
       <source>{name} lost the race for /controller</source>
-      <translation type="unfinished" />
+      <translation>{name}: /controller 경쟁에서 짐</translation>
     </message>
     <message numerus="yes">
       <source>{n} znodes</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>znode {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>{name} read the state from ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>{name}: 주키퍼에서 상태를 읽음</translation>
     </message>
     <message numerus="yes">
       <source>{n} brokers</source>
@@ -5187,11 +5187,11 @@
     </message>
     <message>
       <source>{name} pushed the state to the brokers</source>
-      <translation type="unfinished" />
+      <translation>{name}: 브로커들에 상태를 전달함</translation>
     </message>
     <message>
       <source>{name} is no longer the controller</source>
-      <translation type="unfinished" />
+      <translation>{name}: 더 이상 컨트롤러가 아님</translation>
     </message>
   </context>
   <context>
@@ -5338,7 +5338,7 @@
     </message>
     <message>
       <source>No session has ended: a client or the controller itself deleted /controller.</source>
-      <translation type="unfinished" />
+      <translation>끝난 세션이 없습니다. 클라이언트나 컨트롤러 자신이 /controller를 삭제했습니다.</translation>
     </message>
     <message>
       <source>How the partition lost its leader was not recorded.</source>

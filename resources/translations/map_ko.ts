@@ -66,7 +66,7 @@
     </message>
     <message>
       <source>ZooKeeper server</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 서버</translation>
     </message>
     <message>
       <source>controller</source>
@@ -90,7 +90,7 @@
     </message>
     <message>
       <source>A chip shows its partition; a session shows its time left.</source>
-      <translation type="unfinished" />
+      <translation>칩에는 파티션이, 세션에는 남은 시간이 표시됩니다.</translation>
     </message>
   </context>
   <context>
@@ -136,8 +136,8 @@
     </message>
     <message numerus="yes">
       <source>{n} ZooKeeper servers</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>주키퍼 서버 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">
@@ -525,7 +525,7 @@
     </message>
     <message>
       <source>The circles are ZooKeeper's servers. They hold none of your records, only the cluster's metadata, and each broker has a session with them. The broker with the crown is the controller: it decides which broker leads each partition.</source>
-      <translation type="unfinished" />
+      <translation>원은 주키퍼 서버입니다. 레코드는 없고 클러스터의 메타데이터만 보관하며, 각 브로커는 주키퍼와 세션을 맺습니다. 왕관이 있는 브로커가 컨트롤러로, 각 파티션의 리더를 정합니다.</translation>
     </message>
     <message>
       <source>What is on the map</source>
@@ -597,7 +597,7 @@ Words with a dotted line explain themselves when the pointer rests on them, and 
     </message>
     <message>
       <source>The session of {node} expired, and the controller saw its znode vanish. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>
-      <translation type="unfinished" />
+      <translation>{node}의 세션이 만료되어 znode가 사라진 것을 컨트롤러가 확인했습니다. 별은 동기화된 복제본으로 옮겨졌고, 클라이언트는 알아서 따라갑니다.</translation>
     </message>
     <message>
       <source>The stars have moved</source>
@@ -605,7 +605,7 @@ Words with a dotted line explain themselves when the pointer rests on them, and 
     </message>
     <message>
       <source>The partitions that it led can be neither read nor written. Nothing happens until its ZooKeeper session expires.</source>
-      <translation type="unfinished" />
+      <translation>이 브로커가 리더였던 파티션은 읽을 수도 쓸 수도 없습니다. 주키퍼 세션이 만료될 때까지는 아무 일도 일어나지 않습니다.</translation>
     </message>
     <message>
       <source>The broker is dead</source>
@@ -613,7 +613,7 @@ Words with a dotted line explain themselves when the pointer rests on them, and 
     </message>
     <message>
       <source>Its card shows the time that the session has left.</source>
-      <translation type="unfinished" />
+      <translation>세션의 남은 시간은 카드에 표시됩니다.</translation>
     </message>
     <message>
       <source>No heartbeat came, so the controller gave up on {node}. Its stars have moved to replicas that were in sync, and the clients follow by themselves.</source>

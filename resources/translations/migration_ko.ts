@@ -49,7 +49,7 @@
     </message>
     <message>
       <source>ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼</translation>
     </message>
     <message>
       <source>Next step</source>

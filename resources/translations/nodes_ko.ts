@@ -5,7 +5,7 @@
     <name>kafkalab/ui/features/nodes/actions.py</name>
     <message>
       <source>No broker is the controller.</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러인 브로커가 없습니다.</translation>
     </message>
     <message>
       <source>The quorum has no leader.</source>
@@ -61,7 +61,7 @@
     </message>
     <message>
       <source>Brokers start last, so that they find a quorum.</source>
-      <translation type="unfinished" />
+      <translation>브로커가 쿼럼을 찾을 수 있도록 브로커를 마지막에 시작합니다.</translation>
     </message>
     <message>
       <source>All nodes are running.</source>

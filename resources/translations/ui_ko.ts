@@ -45,7 +45,7 @@
     </message>
     <message>
       <source>There is no active controller. The Cluster page says what it is waiting for.</source>
-      <translation type="unfinished" />
+      <translation>활성 컨트롤러가 없습니다. 무엇을 기다리는지는 클러스터 페이지에 나옵니다.</translation>
     </message>
     <message>
       <source>Look in the timeline for the node that does not answer, restart it, and try again.</source>
@@ -1113,11 +1113,11 @@
     </message>
     <message>
       <source>znodes</source>
-      <translation type="unfinished" />
+      <translation>znode 수</translation>
     </message>
     <message>
       <source>sessions</source>
-      <translation type="unfinished" />
+      <translation>세션</translation>
     </message>
     <message>
       <source>{id} · epoch {epoch}</source>
@@ -1133,15 +1133,15 @@
     </message>
     <message>
       <source>role</source>
-      <translation type="unfinished" />
+      <translation>역할</translation>
     </message>
     <message>
       <source>last zxid</source>
-      <translation type="unfinished" />
+      <translation>마지막 zxid</translation>
     </message>
     <message>
       <source>The upper half is the epoch, and the lower half counts its writes.</source>
-      <translation type="unfinished" />
+      <translation>상위 절반은 에포크이고, 하위 절반은 그 에포크의 쓰기 횟수입니다.</translation>
     </message>
     <message>
       <source>clients</source>
@@ -1149,31 +1149,31 @@
     </message>
     <message>
       <source>watches</source>
-      <translation type="unfinished" />
+      <translation>워치</translation>
     </message>
     <message>
       <source>session id</source>
-      <translation type="unfinished" />
+      <translation>세션 ID</translation>
     </message>
     <message>
       <source>session timeout</source>
-      <translation type="unfinished" />
+      <translation>세션 시간 초과</translation>
     </message>
     <message>
       <source>connected to</source>
-      <translation type="unfinished" />
+      <translation>연결된 서버</translation>
     </message>
     <message>
       <source>controller epoch</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 에포크</translation>
     </message>
     <message>
       <source>It does not know that it was replaced. ZooKeeper and the brokers refuse what it sends with its old epoch.</source>
-      <translation type="unfinished" />
+      <translation>교체되었다는 것을 모릅니다. 이전 에포크로 보내는 요청은 주키퍼와 브로커가 거부합니다.</translation>
     </message>
     <message>
       <source>acts as controller of epoch</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러로 행세하는 에포크</translation>
     </message>
   </context>
   <context>
@@ -1406,11 +1406,11 @@
     </message>
     <message>
       <source>The controller</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러</translation>
     </message>
     <message>
       <source>The leader of the ensemble</source>
-      <translation type="unfinished" />
+      <translation>앙상블의 리더</translation>
     </message>
     <message>
       <source>{node} answered {api} of {client} with {error}</source>
@@ -1750,49 +1750,49 @@
     <name>kafkalab/ui/model/controller_steps.py</name>
     <message>
       <source>{node} won against {ids}</source>
-      <translation type="unfinished" />
+      <translation>{node} 승리, 상대 {ids}</translation>
     </message>
     <message>
       <source>{node} won</source>
-      <translation type="unfinished" />
+      <translation>{node} 승리</translation>
     </message>
     <message>
       <source>Session closed</source>
-      <translation type="unfinished" />
+      <translation>세션 닫힘</translation>
     </message>
     <message>
       <source>Session expired</source>
-      <translation type="unfinished" />
+      <translation>세션 만료</translation>
     </message>
     <message>
       <source>of {node}</source>
-      <translation type="unfinished" />
+      <translation>{node}의 세션</translation>
     </message>
     <message>
       <source>/controller gone</source>
-      <translation type="unfinished" />
+      <translation>/controller 삭제</translation>
     </message>
     <message>
       <source>watches fire</source>
-      <translation type="unfinished" />
+      <translation>워치 발동</translation>
     </message>
     <message>
       <source>Race</source>
-      <translation type="unfinished" />
+      <translation>경쟁</translation>
     </message>
     <message>
       <source>State read</source>
-      <translation type="unfinished" />
+      <translation>상태 읽기</translation>
     </message>
     <message numerus="yes">
       <source>{n} znodes</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>znode {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>State pushed</source>
-      <translation type="unfinished" />
+      <translation>상태 전달</translation>
     </message>
     <message numerus="yes">
       <source>{n} partitions</source>
@@ -1810,7 +1810,7 @@
     </message>
     <message>
       <source>The controller's failover at {time}</source>
-      <translation type="unfinished" />
+      <translation>{time}의 컨트롤러 장애 조치</translation>
     </message>
   </context>
   <context>
@@ -1894,19 +1894,19 @@
     <name>kafkalab/ui/model/ensemble.py</name>
     <message>
       <source>looking for a leader</source>
-      <translation type="unfinished" />
+      <translation>리더를 찾는 중</translation>
     </message>
     <message>
       <source>synchronizing</source>
-      <translation type="unfinished" />
+      <translation>동기화 중</translation>
     </message>
     <message>
       <source>following</source>
-      <translation type="unfinished" />
+      <translation>팔로워</translation>
     </message>
     <message>
       <source>leading</source>
-      <translation type="unfinished" />
+      <translation>리더</translation>
     </message>
     <message>
       <source>broker {id}</source>
@@ -1914,7 +1914,7 @@
     </message>
     <message>
       <source>leading · epoch {epoch}</source>
-      <translation type="unfinished" />
+      <translation>리더 · 에포크 {epoch}</translation>
     </message>
     <message>
       <source>▲ {state} in epoch {epoch}</source>
@@ -1922,11 +1922,11 @@
     </message>
     <message>
       <source>no session</source>
-      <translation type="unfinished" />
+      <translation>세션 없음</translation>
     </message>
     <message>
       <source>session on hold</source>
-      <translation type="unfinished" />
+      <translation>세션 보류 중</translation>
     </message>
     <message>
       <source>{seconds} s</source>
@@ -1934,18 +1934,18 @@
     </message>
     <message>
       <source>expires in {time}</source>
-      <translation type="unfinished" />
+      <translation>{time} 후 만료</translation>
     </message>
     <message>
       <source>session {time}</source>
-      <translation type="unfinished" />
+      <translation>세션 {time}</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/model/entities.py</name>
     <message>
       <source>ZooKeeper {id}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 {id}</translation>
     </message>
     <message>
       <source>node {id}</source>
@@ -2231,11 +2231,11 @@
     <name>kafkalab/ui/model/failover.py</name>
     <message>
       <source>the ensemble</source>
-      <translation type="unfinished" />
+      <translation>앙상블</translation>
     </message>
     <message>
       <source>ZooKeeper {id}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 {id}</translation>
     </message>
     <message>
       <source>controller</source>
@@ -2332,11 +2332,11 @@
     </message>
     <message>
       <source>ZooKeeper {id}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 {id}</translation>
     </message>
     <message>
       <source>ZooKeeper {ids}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 {ids}</translation>
     </message>
   </context>
   <context>
@@ -2459,15 +2459,15 @@
     </message>
     <message>
       <source>No ZooKeeper quorum</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 쿼럼 없음</translation>
     </message>
     <message>
       <source>No controller</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 없음</translation>
     </message>
     <message>
       <source>Degraded · {node} has no session</source>
-      <translation type="unfinished" />
+      <translation>성능 저하 · {node} 세션 없음</translation>
     </message>
     <message>
       <source>{state} · this machine is too busy</source>
@@ -2761,36 +2761,36 @@
     </message>
     <message>
       <source>{count} of {total} ZooKeeper servers still form a quorum.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 서버 {total}개 중 {count}개가 여전히 쿼럼을 이룹니다.</translation>
     </message>
     <message>
       <source>ZooKeeper needs {needed} of its {total} servers.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼는 서버 {total}개 중 {needed}개가 필요합니다.</translation>
     </message>
     <message>
       <source>ZooKeeper has no leader.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼에 리더가 없습니다.</translation>
     </message>
     <message>
       <source>Broker {id} holds /controller until its session expires.</source>
-      <translation type="unfinished" />
+      <translation>브로커 {id}의 세션이 만료될 때까지 /controller가 남아 있습니다.</translation>
     </message>
     <message>
       <source>No broker can become the controller while /controller exists.</source>
-      <translation type="unfinished" />
+      <translation>/controller가 있는 동안에는 어떤 브로커도 컨트롤러가 될 수 없습니다.</translation>
     </message>
     <message>
       <source>No broker is the controller.</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러인 브로커가 없습니다.</translation>
     </message>
     <message>
       <source>No broker is up: nothing can be read or written.</source>
-      <translation type="unfinished" />
+      <translation>실행 중인 브로커가 없어 읽기와 쓰기가 모두 불가능합니다.</translation>
     </message>
     <message numerus="yes">
       <source>{nodes} will be fenced when their sessions expire.</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>{nodes}은(는) 세션이 만료되면 펜싱됩니다.</numerusform>
       </translation>
     </message>
     <message>
@@ -2943,7 +2943,7 @@
     </message>
     <message>
       <source>ZooKeeper {ids}</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 {ids}</translation>
     </message>
     <message>
       <source>Controllers {ids}</source>
@@ -3426,11 +3426,11 @@
     </message>
     <message>
       <source>cannot reach ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼에 연결할 수 없음</translation>
     </message>
     <message>
       <source>waits for its old session to expire</source>
-      <translation type="unfinished" />
+      <translation>이전 세션의 만료를 기다리는 중</translation>
     </message>
     <message>
       <source>cannot reach the controller</source>
@@ -3680,7 +3680,7 @@
     </message>
     <message>
       <source>No controller</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 없음</translation>
     </message>
   </context>
   <context>

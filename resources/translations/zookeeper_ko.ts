@@ -5,23 +5,23 @@
     <name>kafkalab/ui/features/zookeeper/tree.py</name>
     <message>
       <source>Znode</source>
-      <translation type="unfinished" />
+      <translation>znode</translation>
     </message>
     <message>
       <source>Owner</source>
-      <translation type="unfinished" />
+      <translation>소유자</translation>
     </message>
     <message>
       <source>An ephemeral znode is deleted when the session of its owner ends.</source>
-      <translation type="unfinished" />
+      <translation>임시 znode는 소유자의 세션이 끝나면 삭제됩니다.</translation>
     </message>
     <message>
       <source>Version</source>
-      <translation type="unfinished" />
+      <translation>버전</translation>
     </message>
     <message>
       <source>Watches</source>
-      <translation type="unfinished" />
+      <translation>워치</translation>
     </message>
     <message>
       <source>Value</source>
@@ -29,34 +29,34 @@
     </message>
     <message>
       <source>Znodes</source>
-      <translation type="unfinished" />
+      <translation>znode 트리</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/zookeeper/view.py</name>
     <message>
       <source>Shows the znodes whose path or value has all these words.</source>
-      <translation type="unfinished" />
+      <translation>경로나 값에 이 단어가 모두 들어 있는 znode를 표시합니다.</translation>
     </message>
     <message>
       <source>Servers</source>
-      <translation type="unfinished" />
+      <translation>서버</translation>
     </message>
     <message>
       <source>Sessions</source>
-      <translation type="unfinished" />
+      <translation>세션</translation>
     </message>
     <message>
       <source>Znode</source>
-      <translation type="unfinished" />
+      <translation>znode</translation>
     </message>
     <message>
       <source>Znodes</source>
-      <translation type="unfinished" />
+      <translation>znode 트리</translation>
     </message>
     <message>
       <source>Server</source>
-      <translation type="unfinished" />
+      <translation>서버</translation>
     </message>
     <message>
       <source>Role</source>
@@ -64,11 +64,11 @@
     </message>
     <message>
       <source>Last zxid</source>
-      <translation type="unfinished" />
+      <translation>마지막 zxid</translation>
     </message>
     <message>
       <source>Owner</source>
-      <translation type="unfinished" />
+      <translation>소유자</translation>
     </message>
     <message>
       <source>client</source>
@@ -76,31 +76,31 @@
     </message>
     <message>
       <source>Session id</source>
-      <translation type="unfinished" />
+      <translation>세션 ID</translation>
     </message>
     <message>
       <source>Time left</source>
-      <translation type="unfinished" />
+      <translation>남은 시간</translation>
     </message>
     <message numerus="yes">
       <source>{n} watches</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>워치 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">
       <source>{n} znodes</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>znode {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>Select a znode to see its value and who watches it.</source>
-      <translation type="unfinished" />
+      <translation>znode를 선택하면 값과 워치를 건 클라이언트가 표시됩니다.</translation>
     </message>
     <message>
       <source>no data</source>
-      <translation type="unfinished" />
+      <translation>데이터 없음</translation>
     </message>
     <message>
       <source>version {version}</source>
@@ -108,19 +108,19 @@
     </message>
     <message>
       <source>written at {time}</source>
-      <translation type="unfinished" />
+      <translation>{time}에 기록됨</translation>
     </message>
     <message>
       <source>ephemeral: it ends with the session of {owner}</source>
-      <translation type="unfinished" />
+      <translation>임시: {owner}의 세션과 함께 사라짐</translation>
     </message>
     <message>
       <source>watched by {names}</source>
-      <translation type="unfinished" />
+      <translation>워치: {names}</translation>
     </message>
     <message>
       <source>its children are watched by {names}</source>
-      <translation type="unfinished" />
+      <translation>자식에 대한 워치: {names}</translation>
     </message>
   </context>
 </TS>
