@@ -256,7 +256,7 @@
   <context>
     <name>kafkalab/ui/features/failover/step_boxes.py</name>
     <message>
-      <source>Kill the broker that is the controller, and the steps of its failover appear here.</source>
+      <source>When the controller changes, the steps of its failover appear here.</source>
       <translation type="unfinished" />
     </message>
     <message>

@@ -363,6 +363,10 @@
   <context>
     <name>kafkalab/ui/features/faults/isolations.py</name>
     <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
+    <message>
       <source>the controllers</source>
       <translation>모든 컨트롤러</translation>
     </message>

@@ -53,6 +53,10 @@
       <translation>마지막 리더</translation>
     </message>
     <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
+    <message>
       <source>Controllers</source>
       <translation>컨트롤러</translation>
     </message>

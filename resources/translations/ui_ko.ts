@@ -1100,6 +1100,10 @@
   <context>
     <name>kafkalab/ui/itemmodels/inspected_zookeeper.py</name>
     <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
+    <message>
       <source>leader {id}</source>
       <translation>리더 {id}</translation>
     </message>
@@ -1801,7 +1805,7 @@
       </translation>
     </message>
     <message>
-      <source>skipped</source>
+      <source>not needed</source>
       <translation type="unfinished" />
     </message>
     <message>
@@ -2229,6 +2233,10 @@
   </context>
   <context>
     <name>kafkalab/ui/model/failover.py</name>
+    <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
     <message>
       <source>the ensemble</source>
       <translation>앙상블</translation>
@@ -2658,6 +2666,10 @@
     <message>
       <source>quorum</source>
       <translation>쿼럼</translation>
+    </message>
+    <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
     </message>
     <message>
       <source>failover</source>

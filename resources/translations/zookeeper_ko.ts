@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ko" sourcelanguage="en">
   <context>
+    <name>kafkalab/ui/features/zookeeper/feature.py</name>
+    <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/features/zookeeper/tree.py</name>
     <message>
       <source>Znode</source>
