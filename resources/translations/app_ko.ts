@@ -35,7 +35,7 @@
     </message>
     <message>
       <source>Start ZooKeeper on other ports</source>
-      <translation type="unfinished" />
+      <translation>다른 포트에서 주키퍼 시작</translation>
     </message>
     <message>
       <source>Start on port {port}</source>

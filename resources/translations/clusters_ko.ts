@@ -162,8 +162,8 @@
     </message>
     <message numerus="yes">
       <source>{n} ZooKeeper nodes</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>주키퍼 노드 {n}개</numerusform>
       </translation>
     </message>
     <message>
@@ -172,11 +172,11 @@
     </message>
     <message>
       <source>Port of ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 포트</translation>
     </message>
     <message>
       <source>The other ZooKeeper nodes take the next ports. 0 takes any free ports.</source>
-      <translation type="unfinished" />
+      <translation>나머지 주키퍼 노드는 그다음 포트를 씁니다. 0이면 비어 있는 아무 포트나 씁니다.</translation>
     </message>
     <message>
       <source>Port of broker 1</source>

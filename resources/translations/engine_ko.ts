@@ -1033,7 +1033,7 @@
     <name>kafkalab/engine/cluster/broker_removal.py</name>
     <message>
       <source>Node {node} belongs to the ZooKeeper ensemble, whose size is fixed.</source>
-      <translation type="unfinished" />
+      <translation>노드 {node}은(는) 크기가 고정된 주키퍼 앙상블에 속합니다.</translation>
     </message>
     <message>
       <source>Node {node} is a controller, and cannot be removed as a broker.</source>
@@ -1654,7 +1654,7 @@
     </message>
     <message>
       <source>Port {port} on {host}, meant for ZooKeeper, is in use by another program. Start with --zookeeper-port {free}.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼에 쓸 {host}의 포트 {port}을(를) 다른 프로그램이 사용 중입니다. --zookeeper-port {free} 옵션으로 시작하세요.</translation>
     </message>
     <message>
       <source>process {pid}</source>
@@ -1708,11 +1708,11 @@
     </message>
     <message>
       <source>zookeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼</translation>
     </message>
     <message>
       <source>ZooKeeper nodes</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 노드</translation>
     </message>
     <message>
       <source>node</source>
@@ -1720,7 +1720,7 @@
     </message>
     <message>
       <source>no broker is the controller (epoch {epoch})</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러인 브로커가 없음(에포크 {epoch})</translation>
     </message>
     <message>
       <source>no controller leads the quorum (epoch {epoch})</source>
@@ -1732,11 +1732,11 @@
     </message>
     <message>
       <source>no ZooKeeper node leads the ensemble</source>
-      <translation type="unfinished" />
+      <translation>앙상블의 리더인 주키퍼 노드가 없음</translation>
     </message>
     <message>
       <source>ZooKeeper node {node_id} does not follow the leader</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 노드 {node_id}이(가) 리더를 따르지 않음</translation>
     </message>
     <message>
       <source>{left} of {count} {nodes} are left ({reason})</source>
@@ -1827,7 +1827,7 @@
     </message>
     <message>
       <source>Controllers cannot be added or removed while the cluster uses ZooKeeper.</source>
-      <translation type="unfinished" />
+      <translation>클러스터가 주키퍼를 사용하는 동안에는 컨트롤러를 추가하거나 제거할 수 없습니다.</translation>
     </message>
     <message>
       <source>The cluster was not started.</source>
@@ -2062,7 +2062,7 @@
     </message>
     <message>
       <source>This cluster has no ZooKeeper.</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터에는 주키퍼가 없습니다.</translation>
     </message>
     <message>
       <source>There is no node {node_id}; there are {ids}, and 'clients'.</source>
@@ -2264,19 +2264,19 @@
     <name>kafkalab/engine/cluster/plan/ensemble.py</name>
     <message>
       <source>A port for ZooKeeper needs an ensemble: add --zookeeper 1, 3 or 5.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 포트를 지정하려면 앙상블이 필요합니다. --zookeeper 1, 3 또는 5를 추가하세요.</translation>
     </message>
     <message>
       <source>The number of ZooKeeper nodes must be 1, 3 or 5, not {count}.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 노드 수는 1, 3 또는 5여야 합니다. 지정한 값: {count}.</translation>
     </message>
     <message>
       <source>Combined nodes belong to KRaft. With ZooKeeper, the brokers elect a controller among them.</source>
-      <translation type="unfinished" />
+      <translation>결합 노드는 KRaft에서만 쓸 수 있습니다. 주키퍼를 쓰면 브로커 중 하나가 컨트롤러로 선출됩니다.</translation>
     </message>
     <message>
       <source>The port of ZooKeeper was {port}; with {count} nodes it can be 0 (any free ports) to {limit}.</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 포트로 {port}을(를) 지정했습니다. 노드가 {count}개이면 0(비어 있는 아무 포트)부터 {limit}까지 쓸 수 있습니다.</translation>
     </message>
   </context>
   <context>
@@ -2323,7 +2323,7 @@
     </message>
     <message>
       <source>Port {port} is meant for a broker and for ZooKeeper. Choose ports further apart.</source>
-      <translation type="unfinished" />
+      <translation>포트 {port}이(가) 브로커와 주키퍼에 모두 지정되었습니다. 서로 더 떨어진 포트를 선택하세요.</translation>
     </message>
     <message>
       <source>A cluster can have at most {count} controllers, including removed ones.</source>
@@ -2335,15 +2335,15 @@
     </message>
     <message>
       <source>The data folder {path} holds a KRaft cluster, and no migration leads from KRaft to ZooKeeper: start it without --zookeeper, or choose another folder.</source>
-      <translation type="unfinished" />
+      <translation>데이터 폴더 {path}에는 KRaft 클러스터가 있으며, KRaft에서 주키퍼로 가는 마이그레이션은 없습니다. --zookeeper 없이 시작하거나 다른 폴더를 선택하세요.</translation>
     </message>
     <message>
       <source>The data folder {path} holds a cluster on ZooKeeper: start it with --zookeeper {found}, or choose another folder. While it runs, the command migrate_to_kraft (the order migrate-to-kraft) moves it to KRaft.</source>
-      <translation type="unfinished" />
+      <translation>데이터 폴더 {path}에는 주키퍼를 쓰는 클러스터가 있습니다. --zookeeper {found} 옵션으로 시작하거나 다른 폴더를 선택하세요. 실행 중에 migrate_to_kraft 명령(migrate-to-kraft)으로 KRaft로 옮길 수 있습니다.</translation>
     </message>
     <message>
       <source>The data folder {path} holds an ensemble of {found}, not {asked}. A start cannot change it: start with --zookeeper {found}, or choose another folder.</source>
-      <translation type="unfinished" />
+      <translation>데이터 폴더 {path}의 앙상블은 노드가 {asked}개가 아니라 {found}개입니다. 시작할 때는 이를 바꿀 수 없습니다. --zookeeper {found} 옵션으로 시작하거나 다른 폴더를 선택하세요.</translation>
     </message>
     <message>
       <source>The data folder {path} holds a cluster whose controllers are {found}, not {asked}. A start cannot change its quorum: start it with {count} controllers, {mode}, or choose another folder.</source>
@@ -2643,7 +2643,7 @@
     </message>
     <message>
       <source>Kafka before KRaft: three ZooKeeper nodes, and a broker as controller. Short timeouts.</source>
-      <translation type="unfinished" />
+      <translation>KRaft 이전의 Kafka: 주키퍼 노드 3개, 컨트롤러는 브로커 중 하나. 타임아웃이 짧습니다.</translation>
     </message>
     <message>
       <source>Secure</source>
