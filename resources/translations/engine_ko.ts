@@ -1799,7 +1799,7 @@
     </message>
     <message>
       <source>Brokers cannot be removed during a migration. Finish it or roll it back first.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 중에는 브로커를 제거할 수 없습니다. 먼저 마이그레이션을 끝내거나 롤백하세요.</translation>
     </message>
     <message>
       <source>The folder belongs to a single Apache Kafka node and has no place for another node's files.</source>
@@ -1923,39 +1923,39 @@
     <name>kafkalab/engine/cluster/migration.py</name>
     <message>
       <source>A migration goes until one of {goals}, not {goal!r}.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션의 목표는 {goals} 중 하나여야 합니다. 입력한 값: {goal!r}.</translation>
     </message>
     <message>
       <source>The migration is final: ZooKeeper no longer gets the changes of the metadata.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 확정되었습니다. 주키퍼는 더 이상 메타데이터 변경을 받지 않습니다.</translation>
     </message>
     <message>
       <source>Another command is migrating or rolling back. Wait until it is done.</source>
-      <translation type="unfinished" />
+      <translation>다른 명령이 마이그레이션이나 롤백을 진행하고 있습니다. 끝날 때까지 기다리세요.</translation>
     </message>
     <message>
       <source>All brokers must take part in a migration. Start the cluster with brokers {ids} too.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션에는 모든 브로커가 참여해야 합니다. 브로커 {ids}도 포함해 클러스터를 시작하세요.</translation>
     </message>
     <message>
       <source>The migration cannot write to {path}: {error}. Mend that, and give the command again.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 {path}에 쓸 수 없습니다: {error}. 문제를 해결한 뒤 명령을 다시 실행하세요.</translation>
     </message>
     <message>
       <source>another command has started or stopped its nodes</source>
-      <translation type="unfinished" />
+      <translation>다른 명령이 이 단계의 노드를 시작하거나 중지함</translation>
     </message>
     <message>
       <source>after {seconds:g} s, {reason}</source>
-      <translation type="unfinished" />
+      <translation>{seconds:g}초가 지나도 {reason}</translation>
     </message>
     <message>
       <source>the cluster was closed</source>
-      <translation type="unfinished" />
+      <translation>클러스터가 닫힘</translation>
     </message>
     <message>
       <source>The migration has stopped: {reason}. Give the command again to continue.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 멈췄습니다: {reason}. 명령을 다시 실행하면 이어서 진행합니다.</translation>
     </message>
     <message>
       <source>{role} {node_id} is {state}</source>
@@ -1963,46 +1963,46 @@
     </message>
     <message>
       <source>controller {node_id} knows no leader of the quorum</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 {node_id}에서 쿼럼의 리더를 알지 못함</translation>
     </message>
     <message>
       <source>the controllers are in state {state}, not {awaited}</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 상태가 {awaited} 대신 {state}임</translation>
     </message>
     <message>
       <source>no broker is the controller</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러인 브로커가 없음</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/engine/cluster/migration_commands.py</name>
     <message>
       <source>Take the next step of the migration</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션의 다음 단계 실행</translation>
     </message>
     <message>
       <source>Migrate to KRaft</source>
-      <translation type="unfinished" />
+      <translation>KRaft로 마이그레이션</translation>
     </message>
     <message>
       <source>Migrate to KRaft until {goal}</source>
-      <translation type="unfinished" />
+      <translation>{goal} 단계까지 KRaft로 마이그레이션</translation>
     </message>
     <message>
       <source>Moves the metadata from ZooKeeper to KRaft controllers while clients keep running. Each broker restarts twice.</source>
-      <translation type="unfinished" />
+      <translation>클라이언트가 계속 동작하는 동안 메타데이터를 주키퍼에서 KRaft 컨트롤러로 옮깁니다. 각 브로커는 두 번 재시작합니다.</translation>
     </message>
     <message>
       <source>Roll the migration back</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 롤백</translation>
     </message>
     <message>
       <source>Returns brokers and metadata to ZooKeeper, with all changes since the copy, and deletes the KRaft controllers.</source>
-      <translation type="unfinished" />
+      <translation>복사 이후의 모든 변경을 포함해 브로커와 메타데이터를 주키퍼로 되돌리고, KRaft 컨트롤러를 삭제합니다.</translation>
     </message>
     <message>
       <source>This cluster runs on KRaft. A migration begins with a cluster on ZooKeeper (--zookeeper 3).</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터는 KRaft로 실행됩니다. 마이그레이션은 주키퍼 클러스터(--zookeeper 3)에서 시작합니다.</translation>
     </message>
   </context>
   <context>
@@ -4104,7 +4104,7 @@
     <name>kafkalab/engine/server/zookeeper/migration.py</name>
     <message>
       <source>a log directory has failed, which a broker in migration cannot report to the controllers</source>
-      <translation type="unfinished" />
+      <translation>로그 디렉터리에 장애가 났으며, 마이그레이션 중인 브로커는 이를 컨트롤러에 알릴 수 없음</translation>
     </message>
   </context>
   <context>
@@ -4490,87 +4490,87 @@
     <name>kafkalab/engine/telemetry/wording/migration.py</name>
     <message>
       <source>start the KRaft controllers</source>
-      <translation type="unfinished" />
+      <translation>KRaft 컨트롤러 시작</translation>
     </message>
     <message>
       <source>restart broker {ids} with the migration flag</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 플래그를 켜고 브로커 {ids} 재시작</translation>
     </message>
     <message>
       <source>restart broker {ids} in KRaft mode</source>
-      <translation type="unfinished" />
+      <translation>KRaft 모드로 브로커 {ids} 재시작</translation>
     </message>
     <message>
       <source>restart controller {ids} without the migration flag</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 플래그 없이 컨트롤러 {ids} 재시작</translation>
     </message>
     <message>
       <source>stop ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 중지</translation>
     </message>
     <message>
       <source>restart broker {ids} in ZooKeeper mode</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 모드로 브로커 {ids} 재시작</translation>
     </message>
     <message>
       <source>hand the metadata back to ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>메타데이터를 주키퍼에 돌려주기</translation>
     </message>
     <message>
       <source>restart broker {ids} without the migration flag</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 플래그 없이 브로커 {ids} 재시작</translation>
     </message>
     <message>
       <source>remove the KRaft controllers</source>
-      <translation type="unfinished" />
+      <translation>KRaft 컨트롤러 제거</translation>
     </message>
     <message>
       <source>does not lead the quorum</source>
-      <translation type="unfinished" />
+      <translation>쿼럼의 리더가 아님</translation>
     </message>
     <message>
       <source>waits until all controllers have the migration flag</source>
-      <translation type="unfinished" />
+      <translation>모든 컨트롤러가 마이그레이션 플래그를 켜기를 기다림</translation>
     </message>
     <message>
       <source>waits until all brokers have registered</source>
-      <translation type="unfinished" />
+      <translation>모든 브로커가 등록하기를 기다림</translation>
     </message>
     <message>
       <source>claims /controller in ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼의 /controller를 차지함</translation>
     </message>
     <message>
       <source>copies the metadata from ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼에서 메타데이터를 복사함</translation>
     </message>
     <message>
       <source>brings ZooKeeper up to date</source>
-      <translation type="unfinished" />
+      <translation>주키퍼를 최신 상태로 맞춤</translation>
     </message>
     <message>
       <source>pushes the full state to brokers in ZooKeeper mode</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 모드의 브로커에 전체 상태를 보냄</translation>
     </message>
     <message>
       <source>writes each change to its log, then to ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>모든 변경을 자신의 로그에 쓴 다음 주키퍼에 씀</translation>
     </message>
     <message>
       <source>has handed the metadata back to ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>메타데이터를 주키퍼에 돌려줌</translation>
     </message>
     <message>
       <source>{controller} {activity}</source>
-      <translation type="unfinished" />
+      <translation>{controller}: {activity}</translation>
     </message>
     <message>
       <source>migration: {step}</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션: {step}</translation>
     </message>
     <message>
       <source>the metadata was copied from ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>주키퍼에서 메타데이터를 복사함</translation>
     </message>
     <message numerus="yes">
       <source>{n} topics</source>

@@ -5,47 +5,47 @@
     <name>kafkalab/ui/features/migration/feature.py</name>
     <message>
       <source>At the end the controllers stop writing to ZooKeeper, and ZooKeeper is stopped. That cannot be rolled back.</source>
-      <translation type="unfinished" />
+      <translation>마지막에는 컨트롤러가 주키퍼에 쓰기를 멈추고 주키퍼가 중지됩니다. 이 단계는 롤백할 수 없습니다.</translation>
     </message>
     <message>
       <source>Migrate</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 실행</translation>
     </message>
     <message>
       <source>This cluster does not run on ZooKeeper.</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터는 주키퍼로 실행되지 않습니다.</translation>
     </message>
     <message>
       <source>Next step of the migration</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션의 다음 단계</translation>
     </message>
     <message>
       <source>Migrate to KRaft…</source>
-      <translation type="unfinished" />
+      <translation>KRaft로 마이그레이션…</translation>
     </message>
     <message>
       <source>Roll the migration back</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션 롤백</translation>
     </message>
     <message>
       <source>Migration</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/migration/panel.py</name>
     <message>
       <source>source of truth</source>
-      <translation type="unfinished" />
+      <translation>원본</translation>
     </message>
     <message>
       <source>copy</source>
       <comment>of the metadata</comment>
-      <translation type="unfinished" />
+      <translation>사본</translation>
     </message>
     <message>
       <source>The cluster is starting.</source>
-      <translation type="unfinished" />
+      <translation>클러스터를 시작하고 있습니다.</translation>
     </message>
     <message>
       <source>ZooKeeper</source>
@@ -57,11 +57,11 @@
     </message>
     <message>
       <source>All steps…</source>
-      <translation type="unfinished" />
+      <translation>모든 단계…</translation>
     </message>
     <message>
       <source>Roll back</source>
-      <translation type="unfinished" />
+      <translation>롤백</translation>
     </message>
     <message>
       <source>done</source>
@@ -69,86 +69,86 @@
     </message>
     <message>
       <source>next</source>
-      <translation type="unfinished" />
+      <translation>다음</translation>
     </message>
     <message>
       <source>later</source>
-      <translation type="unfinished" />
+      <translation>나중</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/migration/stages.py</name>
     <message>
       <source>The migration is complete.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 끝났습니다.</translation>
     </message>
     <message>
       <source>The migration is final: ZooKeeper no longer gets the changes of the metadata.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 확정되었습니다. 주키퍼는 더 이상 메타데이터 변경을 받지 않습니다.</translation>
     </message>
     <message>
       <source>The migration has not begun.</source>
-      <translation type="unfinished" />
+      <translation>마이그레이션이 시작되지 않았습니다.</translation>
     </message>
     <message>
       <source>A step is in progress.</source>
-      <translation type="unfinished" />
+      <translation>단계가 진행 중입니다.</translation>
     </message>
     <message>
       <source>Now: {step}</source>
-      <translation type="unfinished" />
+      <translation>현재: {step}</translation>
     </message>
     <message>
       <source>waiting, because {reason}</source>
-      <translation type="unfinished" />
+      <translation>대기 중: {reason}</translation>
     </message>
     <message>
       <source>Stopped: {reason}. Any of the buttons continues.</source>
-      <translation type="unfinished" />
+      <translation>멈춤: {reason}. 어느 버튼을 눌러도 이어서 진행합니다.</translation>
     </message>
     <message>
       <source>Next: restart the controllers without the migration flag, and stop ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>다음: 마이그레이션 플래그 없이 컨트롤러를 재시작하고 주키퍼 중지</translation>
     </message>
     <message>
       <source>Next: {step}</source>
-      <translation type="unfinished" />
+      <translation>다음: {step}</translation>
     </message>
     <message>
       <source>The metadata lives in KRaft</source>
-      <translation type="unfinished" />
+      <translation>메타데이터는 KRaft에 있습니다</translation>
     </message>
     <message>
       <source>The metadata lives in KRaft, and ZooKeeper has a copy</source>
-      <translation type="unfinished" />
+      <translation>메타데이터는 KRaft에 있고, 주키퍼에 사본이 있습니다</translation>
     </message>
     <message>
       <source>The metadata lives in ZooKeeper</source>
-      <translation type="unfinished" />
+      <translation>메타데이터는 주키퍼에 있습니다</translation>
     </message>
     <message>
       <source>No longer written to.</source>
-      <translation type="unfinished" />
+      <translation>더 이상 기록되지 않습니다.</translation>
     </message>
     <message>
       <source>Stopped. Its files are still in the cluster's folder.</source>
-      <translation type="unfinished" />
+      <translation>중지되었습니다. 파일은 클러스터 폴더에 남아 있습니다.</translation>
     </message>
     <message>
       <source>Holds the metadata. A broker is the controller.</source>
-      <translation type="unfinished" />
+      <translation>메타데이터를 보관합니다. 브로커 하나가 컨트롤러입니다.</translation>
     </message>
     <message>
       <source>Has a copy, which may lack the latest changes.</source>
-      <translation type="unfinished" />
+      <translation>사본이 있지만 최근 변경이 빠져 있을 수 있습니다.</translation>
     </message>
     <message>
       <source>Has the changes up to offset {offset} of {latest}.</source>
-      <translation type="unfinished" />
+      <translation>오프셋 {latest} 중 {offset}까지의 변경이 있습니다.</translation>
     </message>
     <message>
       <source>Holds the metadata in __cluster_metadata.</source>
-      <translation type="unfinished" />
+      <translation>메타데이터를 __cluster_metadata에 보관합니다.</translation>
     </message>
     <message>
       <source>The quorum has no leader.</source>
@@ -156,63 +156,63 @@
     </message>
     <message>
       <source>No controllers yet.</source>
-      <translation type="unfinished" />
+      <translation>아직 컨트롤러가 없습니다.</translation>
     </message>
     <message>
       <source>Brokers in this mode: {ids}</source>
-      <translation type="unfinished" />
+      <translation>이 모드의 브로커: {ids}</translation>
     </message>
     <message>
       <source>{done} of {count}</source>
-      <translation type="unfinished" />
+      <translation>{count}개 중 {done}개</translation>
     </message>
     <message>
       <source>Controllers join</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러 합류</translation>
     </message>
     <message>
       <source>KRaft controllers start with the migration flag and an empty log. They change nothing yet.</source>
-      <translation type="unfinished" />
+      <translation>KRaft 컨트롤러가 마이그레이션 플래그와 빈 로그로 시작합니다. 아직 아무것도 바꾸지 않습니다.</translation>
     </message>
     <message>
       <source>Brokers register</source>
-      <translation type="unfinished" />
+      <translation>브로커 등록</translation>
     </message>
     <message>
       <source>Each broker restarts with the flag. It stays in ZooKeeper mode, and also sends heartbeats to the controllers.</source>
-      <translation type="unfinished" />
+      <translation>각 브로커가 플래그를 켜고 재시작합니다. 주키퍼 모드를 유지하면서 컨트롤러에도 하트비트를 보냅니다.</translation>
     </message>
     <message>
       <source>The metadata is copied</source>
-      <translation type="unfinished" />
+      <translation>메타데이터 복사</translation>
     </message>
     <message>
       <source>The active controller takes /controller for good, and writes the znodes to its log in one transaction.</source>
-      <translation type="unfinished" />
+      <translation>활성 컨트롤러가 /controller를 영구히 차지하고, znode를 트랜잭션 하나로 자신의 로그에 씁니다.</translation>
     </message>
     <message>
       <source>Both stores are written</source>
-      <translation type="unfinished" />
+      <translation>두 저장소에 모두 쓰기</translation>
     </message>
     <message>
       <source>Each change is committed in KRaft, then written to ZooKeeper and pushed to brokers in ZooKeeper mode.</source>
-      <translation type="unfinished" />
+      <translation>모든 변경은 KRaft에서 커밋된 다음 주키퍼에 기록되고, 주키퍼 모드의 브로커에 전달됩니다.</translation>
     </message>
     <message>
       <source>Brokers restart on KRaft</source>
-      <translation type="unfinished" />
+      <translation>브로커를 KRaft로 재시작</translation>
     </message>
     <message>
       <source>One at a time, with their logs, once all partitions are in sync. A rollback is still possible.</source>
-      <translation type="unfinished" />
+      <translation>모든 파티션이 동기화되면 로그를 유지한 채 하나씩 재시작합니다. 아직 롤백할 수 있습니다.</translation>
     </message>
     <message>
       <source>ZooKeeper is let go</source>
-      <translation type="unfinished" />
+      <translation>주키퍼 떠나보내기</translation>
     </message>
     <message>
       <source>The controllers restart without the flag, and ZooKeeper stops. There is no way back from here.</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러가 플래그 없이 재시작하고 주키퍼가 중지됩니다. 여기서부터는 되돌릴 수 없습니다.</translation>
     </message>
   </context>
 </TS>
