@@ -36,6 +36,9 @@ class _Wire:
             self._is_open = False
             self._conversation.handle_closed()
 
+    def heard(self, body: bytes, *, is_handshake: bool) -> None:
+        pass
+
     def send(self, frame: bytes) -> None:
         self._later(lambda: self._on_data(frame))
 
