@@ -257,7 +257,7 @@
     <name>kafkalab/ui/features/failover/step_boxes.py</name>
     <message>
       <source>When the controller changes, the steps of its failover appear here.</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러가 바뀌면 장애 조치의 단계가 여기에 표시됩니다.</translation>
     </message>
     <message>
       <source>Why?</source>

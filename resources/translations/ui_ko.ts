@@ -1806,7 +1806,7 @@
     </message>
     <message>
       <source>not needed</source>
-      <translation type="unfinished" />
+      <translation>필요 없음</translation>
     </message>
     <message>
       <source>waiting</source>
@@ -2475,7 +2475,7 @@
     </message>
     <message>
       <source>Degraded · {node} has no session</source>
-      <translation>성능 저하 · {node} 세션 없음</translation>
+      <translation>저하됨 · {node} 세션 없음</translation>
     </message>
     <message>
       <source>{state} · this machine is too busy</source>
