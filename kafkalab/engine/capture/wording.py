@@ -49,8 +49,8 @@ def asked(row: Row, say: Voice) -> str:
     if row.kind != "request":
         return say.tr("opened from {address}").format(address=row.connection.address) if row.kind == "opened" else _cause(row, say)
     if row.is_zookeeper:
-        words = _zookeeper_words(row, say, is_response=False)
-        return _listed(words, say) if words and "multi" in row.api else ", ".join(filter(None, (_listed(row.paths, say), *words)))
+        parts = _zookeeper_words(row, say, is_response=False)
+        return _listed(parts, say) if row.api == "zk.multi" else ", ".join(filter(None, (_listed(row.paths, say), *parts)))
     if row.api_key == ApiKey.SASL_AUTHENTICATE:
         return say.tr("a step of the login (not kept)")
     if (request := row.decoded_request) is None:

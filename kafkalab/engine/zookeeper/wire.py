@@ -294,7 +294,7 @@ class JuteReader:
         return ZkReply(op, **{name: self.field(name) for name in REPLY_FIELDS.get(op, ())})
 
     def operations(self) -> tuple[ZkRequest, ...]:
-        operations = []
+        operations: list[ZkRequest] = []
         while not (header := self.unpack(_MULTI_HEADER))[1]:
             if header[0] not in MULTI_OPERATIONS:
                 # Its length is unknown, so reading ends here. The server answers the multi as unimplemented.

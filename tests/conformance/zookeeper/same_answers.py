@@ -9,6 +9,7 @@ Zxids and session ids must correspond one to one; times and the order of childre
 from __future__ import annotations
 
 import argparse
+import re
 import tempfile
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -85,7 +86,8 @@ class Script:
         if kind < 0.94:
             return ZkRequest(OpCode.CREATE, self.path(), flags=rng.choice((-1, 5, 6, 7)))
         if kind < 0.97:
-            return ZkRequest(rng.choice((OpCode.CHECK_WATCHES, OpCode.REMOVE_WATCHES)), self.path(), flags=rng.randrange(1, 5))
+            # Not checkWatches: ZooKeeper 3.8.4 also finds the watches of the server's other clients.
+            return ZkRequest(OpCode.REMOVE_WATCHES, self.path(), flags=rng.randrange(1, 5))
         return ZkRequest(rng.choice((OpCode.GET_EPHEMERALS, OpCode.GET_ALL_CHILDREN_NUMBER, OpCode.SYNC)), self.path() or "/")
 
 
@@ -199,6 +201,11 @@ def _steps(script: Script, seed: int, count: int, connected: dict[int, ZkSocket]
             yield "ask", (client, [one for one in requests if one.op != OpCode.AUTH] or requests[:1]), {}
 
 
+def _brief(text: str) -> str:
+    """Without the fields that are empty."""
+    return re.sub(r", \w+=(?:\(\)|''|None|False)", "", text.replace(f", acls={wire.OPEN_ACL}", ""))
+
+
 def compare(apache: Sequence[str], ours: Sequence[str], seed: int, count: int) -> Counter[str]:
     """Run on servers with equal trees. Returns how often each outcome was compared.
 
@@ -213,7 +220,7 @@ def compare(apache: Sequence[str], ours: Sequence[str], seed: int, count: int) -
                 # ZooKeeper deletes the ephemeral znodes in the order of a hash set.
                 for events in (*expected[1].values(), *got[1].values()):
                     events.sort()
-            assert got == expected, f"seed {seed}, step {number}: {method}{arguments}\nApache:   {expected}\nKafkaLab: {got}"
+            assert got == expected, _brief(f"seed {seed}, step {number}: {method}{arguments}\nApache:   {expected}\nKafkaLab: {got}")
             replies = got[0] if method == "ask" else []
             script.created += [reply.path for reply in replies if reply.op in (OpCode.CREATE, OpCode.CREATE2) and reply.path.count("/") > 1]
             outcomes.update([ZkCode(reply.failure).name for reply in replies] or [method])

@@ -124,7 +124,7 @@ class ZnodeTree:
         try:
             if op == OpCode.EXISTS and "\0" in path:
                 raise ZkRefusal(ZkCode.BAD_ARGUMENTS)
-            node = self._find(path or "/")
+            node = self._find(path)
             authorize(node.acls, wire.MAY_READ | (wire.MAY_ADMIN if op == OpCode.GET_ACL else 0), identities)
         except ZkRefusal as refusal:
             return ZkReply(op, refusal.code)
@@ -137,8 +137,12 @@ class ZnodeTree:
             return ZkReply(op, children=tuple(node.children), stat=node.stat)
         return ZkReply(op, data=node.data, stat=node.stat)
 
+    def node_at(self, path: str) -> TreeNode | None:
+        """For a client's path. ZooKeeper takes the empty one for the root."""
+        return self.nodes.get(path or "/")
+
     def _find(self, path: str) -> TreeNode:
-        node = self.nodes.get(path)
+        node = self.node_at(path)
         if node is None:
             raise ZkRefusal(ZkCode.NO_NODE)
         return node
@@ -152,9 +156,7 @@ class ZnodeTree:
         results: list[ZkReply] = []
         try:
             for operation in request.operations if is_multi else (request,):
-                # Within a multi, ZooKeeper answers create2 as create.
-                is_create2 = is_multi and operation.op == OpCode.CREATE2
-                results.append(_WRITES[operation.op](self, operation._replace(op=OpCode.CREATE) if is_create2 else operation, stamp))
+                results.append(_WRITES[operation.op](self, operation, stamp))
         except ZkRefusal as refusal:
             for undo in reversed(self._undo):
                 undo()

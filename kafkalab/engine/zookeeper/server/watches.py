@@ -77,13 +77,13 @@ class WatchTable:
     def renew(self, request: ZkRequest, watcher: ZnodeWatcher, tree: ZnodeTree) -> None:
         """Handle setWatches: a client that has reconnected gets the events that it has missed, and its other watches back."""
         for path in request.data_watches:
-            node = tree.nodes.get(path)
+            node = tree.node_at(path)
             missed = WatchEventType.DELETED if node is None else WatchEventType.DATA_CHANGED if node.mzxid > request.zxid else None
             self._renew((path, False), watcher, missed)
         for path in request.exist_watches:
-            self._renew((path, False), watcher, WatchEventType.CREATED if path in tree.nodes else None)
+            self._renew((path, False), watcher, None if tree.node_at(path) is None else WatchEventType.CREATED)
         for path in request.child_watches:
-            node = tree.nodes.get(path)
+            node = tree.node_at(path)
             missed = WatchEventType.DELETED if node is None else WatchEventType.CHILDREN_CHANGED if node.pzxid > request.zxid else None
             self._renew((path, True), watcher, missed)
 

@@ -159,6 +159,16 @@ def test_only_exists_watches_a_missing_znode_and_a_deletion_is_told_once(ensembl
     assert len(ensemble.servers[FOLLOWER].state.watches) == 0
 
 
+def test_a_client_checks_and_removes_only_its_own_watch(ensemble: MemoryEnsemble, client: MemoryClient) -> None:
+    other = ensemble.connect()
+    client.ask(OpCode.EXISTS, "/a", watch=True)
+    steps = (OpCode.CHECK_WATCHES, OpCode.REMOVE_WATCHES, OpCode.CHECK_WATCHES)
+    assert [other.ask(op, "/a", flags=3).error for op in steps] == [ZkCode.NO_WATCHER] * 3
+    assert [client.ask(op, "/a", flags=3).error for op in steps] == [ZkCode.OK, ZkCode.OK, ZkCode.NO_WATCHER]
+    other.ask(OpCode.CREATE, "/a")
+    assert client.received == []
+
+
 def test_set_watches_brings_missed_events_and_renews_the_rest(ensemble: MemoryEnsemble, client: MemoryClient) -> None:
     for path in ("/same", "/changed", "/gone"):
         client.ask(OpCode.CREATE, path)
