@@ -209,8 +209,8 @@ class MigrationDriver:
             self._client.multi(held.operations, self._in_attempt(partial(self._claimed, held)))
 
     def _claimed(self, held: ControllerClaim, reply: ZkReply) -> None:
-        if reply.failure:
-            self._begin_again(f"the claim of /controller has failed with error {reply.failure}")
+        if code := reply.failure:
+            self._begin_again(f"the claim of /controller has failed with error {code}")
             return
         lost = self._in_attempt(self._begin_again)
         self._client.exists(paths.CONTROLLER, None, lambda _event: lost("/controller has changed"))
@@ -306,8 +306,8 @@ class MigrationDriver:
 
     def _release(self, held: ControllerClaim) -> None:
         def released(reply: ZkReply) -> None:
-            if reply.failure:
-                self._begin_again(f"the release of /controller has failed with error {reply.failure}")
+            if code := reply.failure:
+                self._begin_again(f"the release of /controller has failed with error {code}")
             else:
                 self._enter(DriverState.HANDED_BACK)
 
