@@ -47,7 +47,7 @@ def server_facts(model: ClusterModel, node: Node) -> list[Fact]:
         return []
     role, tone = ensemble.role_of(node.node_id)
     clients = ensemble.clients.get(node.node_id)
-    connected = sorted(ensemble.owner_name(session_id) for session_id, _ in clients.connected) if clients else []
+    connected = sorted(model.session_owner(session_id) for session_id, _ in clients.connected) if clients else []
     return [
         Fact(tr("role"), role, Tone.TEXT if tone is Tone.MUTED else tone, Link.ensemble()),
         Fact(tr("last zxid"), hexadecimal(member.last_zxid), tip=tr("The upper half is the epoch, and the lower half counts its writes.")),

@@ -205,7 +205,7 @@ class SidebarModel(QAbstractItemModel):
         sign, quorum = NODE_SIGNS[node.state], self._cluster.quorum
         words, tip = sign.word, node.obstacle or tr_message(node.cause) or node.address
         if node.state is NodeState.IN_SERVICE:
-            words = tr("active") if quorum.leader_id == node.node_id else ""
+            words = tr("active") if self._cluster.controller_id == node.node_id else ""
             if node.is_zookeeper:
                 words = tr("leader") if self._cluster.ensemble.leader_id == node.node_id else ""
             elif self._cluster.ensemble.controller_id == node.node_id:

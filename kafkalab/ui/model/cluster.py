@@ -16,6 +16,7 @@ from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 from kafkalab.engine.telemetry.recorded import FailureNoted, ScenarioStepped
 from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
+from kafkalab.engine.telemetry.wording.zookeeper import hexadecimal
 from kafkalab.engine.why.history import EventHistory
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.attachment import Attachment
@@ -233,10 +234,17 @@ class ClusterModel:
         sign = NODE_SIGNS[node.state]
         return f"{sign.glyph} {sign.word}", sign.tone
 
+    def session_owner(self, session_id: int) -> str:
+        """The name of the node that has a ZooKeeper session, or the session's id for another client."""
+        session = self.ensemble.sessions.get(session_id)
+        return hexadecimal(session_id) if session is None or session.broker_id < 0 else self.node_name(session.broker_id)
+
     def session_sign_of(self, node: Node, now_ms: float) -> SessionSign | None:
         """The state of a broker's ZooKeeper session; None if it has none and needs none, or has not come to open one."""
         session = self.ensemble.session_of(node.node_id)
-        is_missed = node.state is not NodeState.STARTING and (node.node_id in self.ensemble.beliefs or self.is_zookeeper_mode)
+        is_missed = node.state not in (NodeState.STARTING, NodeState.STOPPED) and (
+            node.node_id in self.ensemble.beliefs or self.is_zookeeper_mode
+        )
         return (
             self.ensemble.session_sign(session, now_ms)
             if node.is_broker and self.has_ensemble and (session is not None or is_missed)

@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from kafkalab.engine.telemetry import zookeeper as zk
-from kafkalab.engine.telemetry.wording.zookeeper import hexadecimal
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme.formats import UNKNOWN
@@ -77,11 +76,6 @@ class Ensemble:
     def server_of(self, session_id: int) -> int:
         """The server that holds a session's connection, -1: none."""
         return next((node_id for node_id, level in self.clients.items() if any(one == session_id for one, _ in level.connected)), -1)
-
-    def owner_name(self, session_id: int) -> str:
-        """``broker 2``, or the session's id for another client."""
-        session = self.sessions.get(session_id)
-        return hexadecimal(session_id) if session is None or session.broker_id < 0 else tr("broker {id}").format(id=session.broker_id)
 
     def role_of(self, node_id: int) -> tuple[str, Tone]:
         """The role that a running server claims."""

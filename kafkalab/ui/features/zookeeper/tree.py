@@ -109,7 +109,7 @@ class ZnodeTree(RowTable):
         return Tone.ACCENT if self._cluster.now_ms - row.znode.modified_ms < FRESH_MS else Tone.TEXT
 
     def _owner(self, row: ZnodeRow) -> str:
-        return self._cluster.ensemble.owner_name(row.znode.owner) if row.znode.owner else ""
+        return self._cluster.session_owner(row.znode.owner) if row.znode.owner else ""
 
     def _watch_count(self, row: ZnodeRow) -> str:
         return format_count(len(self.watches[row.path])) if row.path in self.watches else ""

@@ -137,7 +137,6 @@ class ZooKeeperView(StageView):
     def _stat_words(self, path: str, znode: ZnodeLevel | None) -> str:
         if znode is None:
             return tr("Select a znode to see its value and who watches it.")
-        ensemble = self._cluster.ensemble
         lines = [
             " · ".join(
                 (
@@ -148,10 +147,10 @@ class ZooKeeperView(StageView):
             ),
         ]
         if znode.owner:
-            lines.append(tr("ephemeral: it ends with the session of {owner}").format(owner=ensemble.owner_name(znode.owner)))
+            lines.append(tr("ephemeral: it ends with the session of {owner}").format(owner=self._cluster.session_owner(znode.owner)))
         for on_children, text in ((False, tr("watched by {names}")), (True, tr("its children are watched by {names}"))):
             if ids := {watch.session_id for watch in self.tree.watches.get(path, ()) if watch.on_children == on_children}:
-                lines.append(text.format(names=join_names(sorted(map(ensemble.owner_name, ids)))))
+                lines.append(text.format(names=join_names(sorted(map(self._cluster.session_owner, ids)))))
         return "\n".join(lines)
 
     def facts_table(self) -> QAbstractItemModel:
