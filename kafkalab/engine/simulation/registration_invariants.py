@@ -35,6 +35,8 @@ class RegistrationInvariants:
         self._fail = cluster.fail
         self._power_losses_known: dict[tuple[TopicIdPartition, int], int] = {}
         """By partition and broker: the broker's number of power losses when it was last known to be in the ISR."""
+        self._members: dict[TopicIdPartition, set[tuple[int, int]]] = {}
+        """The ISR of each partition, with the broker epochs at its last change."""
         self.is_on_zookeeper = False
         """Whether the metadata is that of ZooKeeper's tree, where a broker's registration ends before the controller can react."""
         self.leader_changes = 0
@@ -105,14 +107,15 @@ class RegistrationInvariants:
                 self.leader_changes += 1
             if now.leader not in before.isr and now.leader not in before.eligible_leader_replicas and not _has_taken_over(now, before):
                 self._elected_uncleanly(key, name, now, before, is_allowed=self._may_be_unclean(image, topic.name))
-        if not _has_elr(image) and before.isr == (now.leader,) and now.leader_epoch != before.leader_epoch:
-            self._check_last_member(key, name, now)
+        if not _has_elr(image) and now.isr == (now.leader,) and now.leader_epoch != before.leader_epoch:
+            self._check_last_member(key, name, now, image)
         # Do this last: the new leader may have lost records since it was last in the ISR.
         self._note_isr(key, image, now, before)
 
     def _note_isr(
         self, key: TopicIdPartition, image: MetadataImage, now: PartitionRegistration, before: PartitionRegistration | None
     ) -> None:
+        self._members[key] = {(one, image.brokers[one].broker_epoch) for one in now.isr if one in image.brokers}
         for broker_id in now.isr:
             broker = image.brokers.get(broker_id)
             if broker is None or broker.fenced:
@@ -187,9 +190,13 @@ class RegistrationInvariants:
         if not is_last_known or self._has_lost_power(key, now.leader):
             self._forgive(key, name, now)
 
-    def _check_last_member(self, key: TopicIdPartition, name: str, now: PartitionRegistration) -> None:
-        """Without an ELR the last member of an ISR stays in it and is elected, even if it has lost power since it joined."""
-        if self._has_lost_power(key, now.leader):
+    def _check_last_member(self, key: TopicIdPartition, name: str, now: PartitionRegistration, image: MetadataImage) -> None:
+        """Without an ELR the last member of an ISR is elected even if it has lost power since it joined.
+
+        A new controller may remove the other members in the same change, but only those whose registrations have ended.
+        """
+        stayed = {broker.broker_id for broker in image.alive_brokers() if (broker.broker_id, broker.broker_epoch) in self._members[key]}
+        if stayed <= {now.leader} and self._has_lost_power(key, now.leader):
             self.unclean_elections += 1
             self._forgive(key, name, now)
             self._power_losses_known[key, now.leader] = self._cluster.nodes[now.leader].power_losses

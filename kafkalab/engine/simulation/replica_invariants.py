@@ -190,7 +190,9 @@ class ReplicaInvariants:
                 # One metadata update contained both an ISR whose members all have more and the next leader; what it
                 # committed in between counts.
                 self._committed_more(sim, partition, key, committed, name, last.epoch)
-            if high_watermark > committed.end_offset and not self._unclean:
+            # A follower keeps its high watermark from before a lawful loss, where the new leader still has those records.
+            is_kept = key in self._forgiven and last.high_watermark in (-1, high_watermark)
+            if high_watermark > committed.end_offset and not self._unclean and not is_kept:
                 self._fail(
                     "follower ahead", f"{name}: high watermark {high_watermark}, while no leader had more than {committed.end_offset}"
                 )

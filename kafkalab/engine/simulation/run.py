@@ -212,7 +212,8 @@ def run_seed(
         outcomes.failure = failure
     history.unclean = invariants.registrations.unclean_partitions
     history.compacted = {tp for topic in topics if topic.name == COMPACTED for tp in topic.partitions}
-    outcomes.anomalies = check_history(history)
+    # Offsets and transactions promise nothing once their own records are lost.
+    outcomes.anomalies = [] if _lawful_losses(settings, invariants) - {TOPIC} else check_history(history)
     if outcomes.is_right:
         outcomes.anomalies = check_ledger(world, history, ledger, (TOPIC, UNCLEAN))
     outcomes.virtual_ms = world.now_ms
@@ -329,6 +330,11 @@ def _run(
     reader = SimConsumer(world, "reader-at-the-end", history, partitions)
     reader.start()
     ends = {tp: world.high_watermark(*tp) for tp in partitions}
+    if _lawful_losses(settings, invariants):
+        # The other clients have positions and sequence numbers that the logs have lost.
+        history.last_readers = {reader.name}
+        world.run_until(lambda: reader.positions == ends, READ_WITHIN_MS, "everything read by a new consumer")
+        return
     readers = [*consumers, reader]
     for extra in extras:
         reader = SimConsumer(world, f"reader-of-{extra.topic.name}-at-the-end", history, extra.topic.partitions, may_reset=True)
@@ -361,6 +367,11 @@ def _run(
         if consumer.out_of_range:
             world.fail("offset out of range", f"{consumer.name}: {consumer.out_of_range[0]} (of {len(consumer.out_of_range)})")
     world.raise_failure()
+
+
+def _lawful_losses(settings: RunSettings, invariants: Invariants) -> set[str]:
+    """The topics that allow no unclean election, and in which the last member of an ISR has lost power in ZooKeeper mode."""
+    return {tp.topic for tp in invariants.registrations.unclean_partitions if settings.zookeeper} - {UNCLEAN}
 
 
 def _finish_copies(world: SimWorld, transfers: TransferClients) -> None:

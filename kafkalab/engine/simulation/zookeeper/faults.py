@@ -27,6 +27,7 @@ ZOOKEEPER_KINDS: Final[Mapping[str, float]] = {
     "power_loss_zookeeper": 1.5,
     "blackout": 1.0,
     "split_zookeeper": 1.5,
+    "cut_zookeeper_clients": 1.0,
     "cut_zookeeper": 2.0,
     "depose": 1.5,
 }
@@ -123,6 +124,13 @@ class ZooKeeperNemesis(WideNemesis):
         for source, target in rng.sample(list(permutations((leader, ZOOKEEPER))), rng.randint(1, 2)):
             world.cut(source, target)
         return lambda: world.heal(leader, ZOOKEEPER)
+
+    def _cut_zookeeper_clients(self, episode: Episode) -> Callable[[], None]:
+        """The clients of one server must move to another, and miss what happens meanwhile."""
+        world = self._world
+        node_id = Random(int(episode.amount)).choice(world.ensemble_ids)
+        world.isolate(node_id, "clients")
+        return lambda: world.heal(node_id, "clients")
 
     # --- brokers ---------------------------------------------------------------------------------------
 

@@ -111,13 +111,14 @@ class ZooKeeperInvariants(Invariants):
     def _hand_over(self, *, to_zookeeper: bool) -> None:
         if self.registrations.is_on_zookeeper != to_zookeeper:
             self.registrations.is_on_zookeeper = to_zookeeper
-            if difference := self.difference_of_stores():
+            # The copy ends with the elections that the last controller on ZooKeeper has left undone.
+            if difference := self.difference_of_stores(with_states=to_zookeeper):
                 self.world.fail("stores differ", f"{'after the rollback' if to_zookeeper else 'after the copy'}: {difference}")
 
-    def difference_of_stores(self) -> str:
+    def difference_of_stores(self, *, with_states: bool = True) -> str:
         """One thing in which the tree and the quorum's log differ; empty if there is none."""
         tree, log = (
-            {**shared_metadata(image), "the next producer id": image.next_producer_id}
+            {**shared_metadata(image, with_states=with_states), "the next producer id": image.next_producer_id}
             for image in (self._of_tree, self._quorum.loader.image)
         )
         return next((f"{key} is {tree.get(key)} in ZooKeeper and {log.get(key)} in the quorum" for key in changed_keys(tree, log)), "")

@@ -9,12 +9,12 @@ from typing import Final
 from kafkalab.engine.simulation.zookeeper.client import RegisterHistory, SimZooKeeperUser
 from kafkalab.engine.simulation.zookeeper.faults import ZooKeeperNemesis
 from kafkalab.engine.simulation.zookeeper.invariants import ZooKeeperInvariants
-from kafkalab.engine.simulation.zookeeper.migration import SimMigration
+from kafkalab.engine.simulation.zookeeper.migration import LOOK_MS, SimMigration
 from kafkalab.engine.simulation.zookeeper.world import SESSION_TIMEOUT
 
 MIGRATIONS: Final = ("forwards", "back")
 USERS: Final = 2
-MIGRATED_WITHIN_MS: Final = 300_000.0
+MOVE_WITHIN_MS: Final = 60_000.0
 
 
 def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]:
@@ -25,7 +25,7 @@ def zookeeper_settings(rng: Random, config: Mapping[str, str]) -> dict[str, str]
         # A leader that has started from a snapshot must send one to followers that are further behind.
         "snapCount": rng.choice(("10", "100", "100000")),
         # With a low limit the controller splits its changes into several multis.
-        "jute.maxbuffer": rng.choice(("1048575", "1048575")),
+        "jute.maxbuffer": rng.choice(("2048", "1048575")),
     }
 
 
@@ -55,11 +55,11 @@ class ZooKeeperLoad:
         :raises SimulationFailed: when they do not come.
         """
         world, migration = self._world, self._migration
-        due_ms = world.now_ms + MIGRATED_WITHIN_MS
+        calm_ms = world.now_ms
         while migration is not None and migration.awaited:
-            if world.now_ms > due_ms:
+            if world.now_ms > max(calm_ms, migration.moved_ms) + MOVE_WITHIN_MS:
                 world.fail("not in time", f"the migration still waits for {migration.awaited}")
-            world.run(100.0)
+            world.run(LOOK_MS)
         for user in self._users:
             user.stop()
         world.run_until(lambda: all(user.is_done for user in self._users), what="answers to all of ZooKeeper's clients")

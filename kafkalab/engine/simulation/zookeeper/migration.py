@@ -42,6 +42,8 @@ class SimMigration:
         self._rng = world.rng("migration")
         self._pause_ms = for_ms / PAUSES
         self._script = self._run(rolls_back)
+        self.moved_ms = 0.0
+        """When its last move began."""
         self.awaited = ""
         """What it waits for; empty at the end."""
         self._look()
@@ -75,11 +77,9 @@ class SimMigration:
         )
 
     def _obstacle(self, move: MigrationMove) -> str:
-        world, awaited = self._world, awaited_state(self._modes())
-        active = world.active_controller()
-        node = None if active is None else world.nodes[active].node
-        driver = None if node is None else node.migration_driver
-        if awaited is not None and (driver is None or not has_reached(driver.state, awaited)):
+        awaited = awaited_state(self._modes())
+        drivers = filter(None, (sim.node and sim.node.migration_driver for sim in self._world.kafka_nodes))
+        if awaited is not None and not any(has_reached(driver.state, awaited) for driver in drivers):
             return f"the driver's state {awaited}"
         if any(map(self._nemesis.is_protected, move.node_ids)):
             return "a broker's recovery from a power loss"
@@ -92,6 +92,7 @@ class SimMigration:
         while obstacle := "its next move" if world.now_ms < due_ms else self._obstacle(move):
             yield obstacle
         moved = [world.nodes[node_id] for node_id in move.node_ids or world.controller_ids]
+        self.moved_ms = world.now_ms
         self._tell(f"migration: {move.step} {','.join(str(sim.node_id) for sim in moved)}")
         for sim in moved:
             sim.is_member = False

@@ -96,11 +96,13 @@ class ZooKeeperWorld(SimWorld):
         return _live_brokers(node.image) == _live_brokers(image) and shared_metadata(node.image) == shared_metadata(image)
 
 
-def shared_metadata(image: MetadataImage) -> dict[object, object]:
+def shared_metadata(image: MetadataImage, *, with_states: bool = True) -> dict[object, object]:
     """What the tree, the quorum and every broker must agree on: topics, partitions and settings."""
     shared: dict[object, object] = {resource: values for resource, values in image.configs.items() if values}
     shared.update({name: topic.topic_id for name, topic in image.topics_by_name.items()})
-    shared.update({tp: (one.replicas, one.leader, one.leader_epoch, sorted(one.isr)) for tp, one in image.partitions()})
+    shared.update(
+        {tp: (one.replicas, one.leader, one.leader_epoch, sorted(one.isr)) if with_states else () for tp, one in image.partitions()}
+    )
     return shared
 
 
