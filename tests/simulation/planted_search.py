@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from kafkalab.engine.simulation.run import RunSettings, run_seed
 from tests.simulation.planted import BUGS, PlantedBug, findings, planted
+from tests.simulation.planted_zookeeper import ZOOKEEPER_BUGS
 
 SEEDS_PER_START = 1_000
 """The distance between starts, so that no two of them use the same seeds."""
@@ -84,6 +85,7 @@ def main() -> None:
     """Print the table, each row when it is known."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", default="", help="only bugs whose names contain one of these texts, separated by commas")
+    parser.add_argument("--zookeeper", action="store_true", help="the bugs of ZooKeeper mode instead")
     parser.add_argument("--starts", type=int, default=9)
     parser.add_argument("--seeds", type=int, default=60, help="the most seeds of one start")
     parser.add_argument("--seconds", type=float, default=60.0, help="processor time per bug after which no further start begins")
@@ -94,7 +96,7 @@ def main() -> None:
     options = parser.parse_args()
     logging.getLogger("kafkalab").setLevel(logging.CRITICAL + 1)
     words = [word for word in options.only.split(",") if word]
-    bugs = [bug for bug in BUGS if not words or any(word in bug.name for word in words)]
+    bugs = [bug for bug in (ZOOKEEPER_BUGS if options.zookeeper else BUGS) if not words or any(word in bug.name for word in words)]
     for line in table(bugs, options):
         sys.stdout.write(f"{line}\n")
         sys.stdout.flush()

@@ -9,12 +9,14 @@ import kafkalab.engine.simulation
 from kafkalab.engine.simulation.history import SEVERITY
 from kafkalab.engine.simulation.nemesis import KINDS
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
+from kafkalab.engine.simulation.zookeeper.faults import ZOOKEEPER_KINDS
 from tests.simulation.planted import BUGS
 from tests.simulation.planted_groups import GROUP_BUGS
 from tests.simulation.planted_transactions import TRANSACTION_BUGS
+from tests.simulation.planted_zookeeper import ZOOKEEPER_BUGS
 
 README = Path(__file__).with_name("README.md").read_text()
-SAID = re.compile(r'[._]fail\(\s*"([a-z ]+)"')
+SAID = re.compile(r'[._](?:fail|wrong)\(\s*"([a-z ]+)"')
 
 
 def test_each_planted_bug_has_its_row() -> None:
@@ -24,17 +26,17 @@ def test_each_planted_bug_has_its_row() -> None:
     assert not [bug.name for bug in BUGS if f"| {bug.name} | {bug.what} |" not in README]
 
 
-def test_each_planted_bug_of_transactions_and_groups_has_its_row() -> None:
-    assert not [bug.name for bug in (*TRANSACTION_BUGS, *GROUP_BUGS) if f"| {bug.name} | {bug.what} |" not in README]
+def test_each_planted_bug_of_transactions_groups_and_zookeeper_has_its_row() -> None:
+    assert not [bug.name for bug in (*TRANSACTION_BUGS, *GROUP_BUGS, *ZOOKEEPER_BUGS) if f"| {bug.name} | {bug.what} |" not in README]
 
 
 def test_each_fault_is_named() -> None:
-    assert not [kind for kind in (*KINDS, *WIDE_KINDS) if f"`{kind}`" not in README]
+    assert not [kind for kind in (*KINDS, *WIDE_KINDS, *ZOOKEEPER_KINDS) if f"`{kind}`" not in README]
 
 
 def test_each_check_is_named() -> None:
     folder = Path(kafkalab.engine.simulation.__file__).parent
-    said = {kind for path in folder.glob("*.py") for kind in SAID.findall(path.read_text())}
+    said = {kind for path in folder.rglob("*.py") for kind in SAID.findall(path.read_text())}
     assert len(said) > 25, "they are found in the source"
     wanted = said | set(SEVERITY) | {kind for bug in BUGS for kind in bug.found_by}
     assert not sorted(kind for kind in wanted if f"`{kind}`" not in README)
