@@ -261,6 +261,7 @@ class Stage(QWidget):
                 if index < self.bar.count() and self.bar.isTabVisible(index) != tab.is_offered():
                     self.bar.setTabVisible(index, tab.is_offered())
                     self._show_corner()
+                    self._show_corner()
         if self._shown is not None and self._shown is not self.tab:
             self.show_page(self.current)
 
