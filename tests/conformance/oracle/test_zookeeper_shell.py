@@ -63,12 +63,12 @@ ls /t
 
 
 def masked(text: str) -> list[str]:
-    """Without ids and times, and without the event of the connection, which Java prints at any moment."""
+    """Without ids, times and Java's log, and without the event of the connection, which Java prints at any moment."""
     lines = [re.sub(r"0x[0-9a-f]{2,}|(?<=Zxid = ).*|\w{3} \w{3} \d\d [\d:]{8} \S+ \d{4}", "…", line) for line in text.splitlines()]
     return [
         line
         for line in lines
-        if line and not line.startswith(("WATCHER::", "WatchedEvent state:SyncConnected type:None", "Hint: ", "SLF4J", "log4j"))
+        if line and not line.startswith(("WATCHER::", "WatchedEvent state:SyncConnected type:None", "Hint: ", "[main"))
     ]
 
 
