@@ -42,7 +42,9 @@ def record_world(world: SimWorld, path: Path | None, *, source: str, title: str)
     :raises RecordingError: when the file cannot be made.
     """
     nodes = tuple(
-        RecordedNode(node_id=node_id, is_broker=node.is_broker, is_controller=node.is_controller) for node_id, node in world.nodes.items()
+        RecordedNode(node_id=node_id, is_broker=node.is_broker, is_controller=node.is_controller, is_zookeeper=node.spec.is_zookeeper)
+        for node_id, node in world.nodes.items()
+        if node.is_member
     )
     about = About(source=source, title=title, cluster_id=world.cluster_id, nodes=nodes, is_virtual_time=True)
     recorder = WorldRecorder(world, about, path)

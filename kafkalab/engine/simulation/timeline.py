@@ -10,6 +10,7 @@ from __future__ import annotations
 import dataclasses
 import json
 import uuid
+from collections import ChainMap
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -17,7 +18,7 @@ from typing import Any, Final, NamedTuple
 from kafkalab.engine.simulation.nemesis import Episode
 from kafkalab.engine.simulation.run import RunOutcomes, RunSettings
 from kafkalab.engine.telemetry import events as event_types
-from kafkalab.engine.telemetry import ledger, migration, rules, zookeeper
+from kafkalab.engine.telemetry import ledger, membership, migration, rules, zookeeper
 from kafkalab.engine.telemetry.events import Event
 from kafkalab.engine.telemetry.rebalances import MemberStep, RebalanceStepped
 
@@ -112,7 +113,8 @@ def _event(entry: dict[str, Any]) -> Event:
     if entry["event"] == RebalanceStepped.__name__:
         fields["members"] = tuple(MemberStep(*member) for member in fields["members"])
         return RebalanceStepped(**fields)
-    kind = {**vars(event_types), **vars(ledger), **vars(rules), **vars(zookeeper), **vars(migration)}.get(str(entry["event"]))
+    modules = (event_types, ledger, membership, migration, rules, zookeeper)
+    kind = ChainMap(*map(vars, modules)).get(str(entry["event"]))
     if not isinstance(kind, type) or not issubclass(kind, Event):
         raise ValueError(f"unknown event {entry['event']}")
     return kind(**fields)

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import permutations
 from random import Random
 from typing import Any, Final
 
+from kafkalab.engine.cluster.command import Party
 from kafkalab.engine.common.metadata_mode import ZOOKEEPER
 from kafkalab.engine.simulation.nemesis import Episode, beginnings
 from kafkalab.engine.simulation.node import SimNode
@@ -121,7 +121,8 @@ class ZooKeeperNemesis(WideNemesis):
         leader = world.zookeeper_leader()
         if leader is None:
             return None
-        for source, target in rng.sample(list(permutations((leader, ZOOKEEPER))), rng.randint(1, 2)):
+        directions: list[tuple[Party, Party]] = [(leader, ZOOKEEPER), (ZOOKEEPER, leader)]
+        for source, target in rng.sample(directions, rng.randint(1, 2)):
             world.cut(source, target)
         return lambda: world.heal(leader, ZOOKEEPER)
 

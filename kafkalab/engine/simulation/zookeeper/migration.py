@@ -11,9 +11,11 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.migration.steps import MigrationMove, awaited_state, has_reached, next_move, next_move_back
+from kafkalab.engine.simulation.machine import WALL_START_MS
 from kafkalab.engine.simulation.zookeeper.faults import ZooKeeperNemesis
 from kafkalab.engine.simulation.zookeeper.invariants import ZooKeeperInvariants
-from kafkalab.engine.telemetry.migration import ClusterModes, MigrationStep
+from kafkalab.engine.telemetry.membership import NodeRemoved
+from kafkalab.engine.telemetry.migration import ClusterModes, MigrationKey, MigrationLevel, MigrationStep
 
 LOOK_MS: Final = 100.0
 PAUSES: Final = 40
@@ -78,7 +80,7 @@ class SimMigration:
 
     def _obstacle(self, move: MigrationMove) -> str:
         awaited = awaited_state(self._modes())
-        drivers = filter(None, (sim.node and sim.node.migration_driver for sim in self._world.kafka_nodes))
+        drivers = filter(None, (sim.node.migration_driver for sim in self._world.kafka_nodes if sim.node is not None))
         if awaited is not None and not any(has_reached(driver.state, awaited) for driver in drivers):
             return f"the driver's state {awaited}"
         if any(map(self._nemesis.is_protected, move.node_ids)):
@@ -108,8 +110,10 @@ class SimMigration:
             if move.mode is not None:
                 sim.spec, sim.is_member = replace(sim.spec, mode=move.mode), True
                 sim.start()
-            elif sim.is_controller:
+            else:
                 sim.replace_disks()
+                world.sink.emit(NodeRemoved(at_ms=WALL_START_MS + world.now_ms, node_id=sim.node_id))
+        world.sink.level(MigrationKey(), MigrationLevel(modes=self._modes()))
         if move.step is MigrationStep.REMOVE_CONTROLLERS:
             self._invariants.forget_quorum()
         while move.mode is not None and not all(self._nemesis.is_in_service(sim.node_id) for sim in moved if sim.is_broker):

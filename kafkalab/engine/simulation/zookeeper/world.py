@@ -77,7 +77,7 @@ class ZooKeeperWorld(SimWorld):
     def zookeeper_leader(self) -> int | None:
         """The server that serves as the leader; if there are several, the one with the latest epoch."""
         zabs = {sim.node_id: sim.server.zab for sim in self.ensemble if sim.server is not None}
-        leaders = [(zab.epoch, node_id) for node_id, zab in zabs.items() if zab and zab.is_serving and zab.state is ZabState.LEADING]
+        leaders = [(zab.epoch, node_id) for node_id, zab in zabs.items() if zab.is_serving and zab.state is ZabState.LEADING]
         return max(leaders)[1] if leaders else None
 
     def active_controller(self) -> int | None:
