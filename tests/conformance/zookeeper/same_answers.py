@@ -88,7 +88,9 @@ class Script:
         if kind < 0.97:
             # Not checkWatches: ZooKeeper 3.8.4 also finds the watches of the server's other clients.
             return ZkRequest(OpCode.REMOVE_WATCHES, self.path(), flags=rng.randrange(1, 5))
-        return ZkRequest(rng.choice((OpCode.GET_EPHEMERALS, OpCode.GET_ALL_CHILDREN_NUMBER, OpCode.SYNC)), self.path() or "/")
+        op = rng.choice((OpCode.GET_EPHEMERALS, OpCode.GET_ALL_CHILDREN_NUMBER, OpCode.SYNC))
+        # Sync echoes its path, and ZooKeeper does not write characters above U+FFFF as UTF-8.
+        return ZkRequest(op, self.path().replace("\U0001f600", "x") or "/")
 
 
 class Side:
