@@ -66,7 +66,8 @@ def test_a_kraft_cluster_shows_nothing_of_zookeeper(window: MainWindow) -> None:
 
 
 def test_the_map_and_the_menus_speak_of_zookeeper_and_not_of_a_quorum(window: MainWindow, cluster: SampleZooKeeperCluster) -> None:
-    assert tabs_of(window)[2:4] == ["ZooKeeper", "Settings"] and "Isolate broker 2 from ZooKeeper\n" in offers(window)
+    assert "ZooKeeper" in tabs_of(window) and "Metadata" not in tabs_of(window)
+    assert "Isolate broker 2 from ZooKeeper\n" in offers(window)
     assert not any(word in offers(window) for word in ("▸ Metadata", "Add controller", "Remove controller"))
     with painted_texts() as texts:
         map_of(window).invalidate()
@@ -90,8 +91,12 @@ def test_the_tree_opens_searches_and_follows_the_cluster(window: MainWindow, clu
 
     assert paths()[-2:] == ["/config", "/controller"] and tree.rows.rows[-2].name == "▸ config  (6,000)"
     assert [tree.rows.index(len(paths()) - 1, column).data() for column in (1, 2, 3)] == ["broker 1", "0", "3"]
+    cluster.write("/controller", '{"version":2,"brokerid":1}', 0x102)
+    feed(window, cluster, 125)
+    assert tree.rows.index(len(paths()) - 1, 1).data() == "broker 2"
+    cluster.write("/controller", '{"version":2,"brokerid":1}', 0x101)
     tree.selectRow(len(paths()) - 1)
-    assert "watched by broker 1, broker 2, broker 3" in view.stat.text() and '"brokerid":1' in view.value.text()
+    assert "watched by broker 1, broker 2, broker 3" in view.stat.text() and view.value.toPlainText() == '{"version":2,"brokerid":1}'
     view.search.setText("CONFIG 5999.")
     assert paths() == ["/config/n5999"]
     tree.selectRow(0)

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QModelIndex, Qt
 from PySide6.QtGui import QKeyEvent
 
-from kafkalab.engine.telemetry.zookeeper import WatchFacts, ZnodeLevel
+from kafkalab.engine.telemetry.zookeeper import WatchFacts, ZnodeKey, ZnodeLevel
 from kafkalab.ui.itemmodels.tables import Column, TableModel, natural
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.cluster import ClusterModel
@@ -25,7 +25,7 @@ INDENT: Final = "\u2003"
 class ZnodeRow(NamedTuple):
     path: str
     name: str  # indented, with the sign of its branch; the whole path among the results of a search
-    znode: ZnodeLevel
+    first_seen: ZnodeLevel  # shown from the znode's deletion until the rows follow
 
 
 def parent_of(path: str) -> str:
@@ -40,16 +40,20 @@ class ZnodeTree(RowTable):
         self._cluster = cluster
         self._open = set(OPEN_AT_FIRST)
         self._words: list[str] = []
-        self.children_of: dict[str, list[str]] = {}
+        self._keys: set[ZnodeKey] = set()
+        self._listed: list[ZnodeRow] | None = None  # all znodes in order, once a search has needed them
+        self.children_of: defaultdict[str, set[str]] = defaultdict(set)
         self.watches: dict[str, list[WatchFacts]] = {}
         columns: tuple[Column[ZnodeRow], ...] = (
             Column(translatable("Znode"), lambda row: row.name, tone=self._tone, detail=lambda row: row.path),
             Column(
                 translatable("Owner"), self._owner, tip=translatable("An ephemeral znode is deleted when the session of its owner ends.")
             ),
-            Column(translatable("Version"), lambda row: format_count(row.znode.version), lambda row: row.znode.version, mono=True),
+            Column(
+                translatable("Version"), lambda row: format_count(self._znode(row).version), lambda row: self._znode(row).version, mono=True
+            ),
             Column(translatable("Watches"), self._watch_count, self._watch_count, mono=True),
-            Column(translatable("Value"), lambda row: row.znode.value or "", mono=True, tone=lambda _: Tone.MUTED, term=""),
+            Column(translatable("Value"), lambda row: self._znode(row).value or "", mono=True, tone=lambda _: Tone.MUTED, term=""),
         )
         self.rows: TableModel[ZnodeRow] = TableModel(columns, lambda row: row.path, lambda _: None)
         super().__init__(self.rows, tr("Znodes"), role="panel", widths=(230, 84, 66, 72))
@@ -62,17 +66,31 @@ class ZnodeTree(RowTable):
         return next((self.rows.rows[index.row()].path for index in self.selectionModel().selectedRows()), "")
 
     def refresh(self) -> None:
-        """Read the znodes and their watches anew."""
+        """Follow the model. Cells read their values from it, so the rows are made anew only when znodes have come or gone."""
         ensemble = self._cluster.ensemble
-        children, watches = defaultdict(list), defaultdict(list)
-        for path, _ in ensemble.znodes:
-            if path != "/":
-                children[parent_of(path)].append(path)
+        self.watches = {}
         for clients in ensemble.clients.values():
             for watch in clients.watches:
-                watches[watch.path].append(watch)
-        self.children_of, self.watches = dict(children), dict(watches)
-        self._arrange()
+                self.watches.setdefault(watch.path, []).append(watch)
+        keys = set(ensemble.znodes)
+        came, gone, self._keys = keys - self._keys, self._keys - keys, keys
+        for path, _ in gone - {ZnodeKey("/")}:
+            siblings = self.children_of[parent_of(path)]
+            siblings.remove(path)
+            if not siblings:
+                del self.children_of[parent_of(path)]
+        for path, _ in came - {ZnodeKey("/")}:
+            self.children_of[parent_of(path)].add(path)
+        if came or gone:
+            self._listed = None
+        if self._words or any(self._is_open(parent_of(path)) or self._is_open(parent_of(parent_of(path))) for path, _ in came | gone):
+            self._arrange()
+
+    def _is_open(self, path: str) -> bool:
+        return not path or path in self._open
+
+    def _znode(self, row: ZnodeRow) -> ZnodeLevel:
+        return self._cluster.ensemble.znode(row.path) or row.first_seen
 
     def search(self, text: str) -> None:
         """Without words the tree is back, and is opened down to the selected znode."""
@@ -87,10 +105,13 @@ class ZnodeTree(RowTable):
 
     def found(self, words: list[str]) -> list[ZnodeRow]:
         """The znodes that have all these words, which are in lower case."""
-        rows = [ZnodeRow(path, path, znode) for (path, _), znode in self._cluster.ensemble.znodes.items()]
+        znodes = self._cluster.ensemble.znodes
+        if self._listed is None:
+            self._listed = sorted((ZnodeRow(path, path, znode) for (path, _), znode in znodes.items()), key=lambda row: natural(row.path))
+        texts = {path: f"{path} {znode.value or ''}".casefold() for (path, _), znode in znodes.items()}
         for word in words:
-            rows = [row for row in rows if word in row.path.casefold() or word in (row.znode.value or "").casefold()]
-        return sorted(rows, key=lambda row: natural(row.path))
+            texts = {path: text for path, text in texts.items() if word in text}
+        return [row for row in self._listed if row.path in texts]
 
     def _branches(self) -> list[ZnodeRow]:
         rows, waiting = [], sorted(self.children_of.get("", ()), key=natural, reverse=True)
@@ -106,10 +127,10 @@ class ZnodeTree(RowTable):
         return rows
 
     def _tone(self, row: ZnodeRow) -> Tone:
-        return Tone.ACCENT if self._cluster.now_ms - row.znode.modified_ms < FRESH_MS else Tone.TEXT
+        return Tone.ACCENT if self._cluster.now_ms - self._znode(row).modified_ms < FRESH_MS else Tone.TEXT
 
     def _owner(self, row: ZnodeRow) -> str:
-        return self._cluster.session_owner(row.znode.owner) if row.znode.owner else ""
+        return self._cluster.session_owner(owner) if (owner := self._znode(row).owner) else ""
 
     def _watch_count(self, row: ZnodeRow) -> str:
         return format_count(len(self.watches[row.path])) if row.path in self.watches else ""
@@ -126,7 +147,7 @@ class ZnodeTree(RowTable):
         elif event.key() == Qt.Key.Key_Right:
             self._open.add(path)
             self._arrange()
-        elif path in self._open and path in self.children_of:
+        elif path in self._open and self.children_of.get(path):
             self._open.remove(path)
             self._arrange()
         elif parent := parent_of(path):

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, Final
 
 from PySide6.QtCore import QAbstractItemModel, Qt
-from PySide6.QtWidgets import QWidget
+from PySide6.QtGui import QTextOption
+from PySide6.QtWidgets import QPlainTextEdit, QSizePolicy, QWidget
 
 from kafkalab.engine.telemetry.wording.zookeeper import hexadecimal
 from kafkalab.engine.telemetry.zookeeper import VALUE_TOLD_BYTES_MAX, ZnodeLevel
@@ -22,12 +23,15 @@ from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.formats import UNKNOWN, format_bytes, format_clock, format_count, join_names
+from kafkalab.ui.theme.plain_text import visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING
 from kafkalab.ui.widgets.basic import ElidedLabel, label
 from kafkalab.ui.widgets.boxes import STRETCH, hbox, scroll_area, set_background, vbox
 from kafkalab.ui.widgets.cards import card, card_head, splitter
 from kafkalab.ui.widgets.filter_field import FilterField
 from kafkalab.ui.widgets.row_table import FILTER_WIDTH, RowTable
+
+VALUE_HEIGHT_MIN: Final = 44
 
 
 class ZooKeeperView(StageView):
@@ -46,7 +50,13 @@ class ZooKeeperView(StageView):
         self.search.textChanged.connect(self.tree.search)
         self.tree.selectionModel().selectionChanged.connect(self._show_znode)
         self.count, self.address, self.path = ElidedLabel("", "muted"), ElidedLabel("", "muted"), ElidedLabel("", "muted")
-        self.value, self.stat = label("", "mono", selectable=True, wrap=True), label("", "muted", selectable=True, wrap=True)
+        self.value, self.stat = QPlainTextEdit(readOnly=True, tabChangesFocus=True), label("", "muted", selectable=True, wrap=True)
+        self.value.setAccessibleName(tr("Value"))
+        self.value.setProperty("face", "mono")
+        # Kafka writes JSON without spaces.
+        self.value.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
+        self.value.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
+        self.value.setMinimumHeight(VALUE_HEIGHT_MIN)
         self.servers: TableModel[Node] = TableModel(self._server_columns(), lambda node: node.node_id, lambda node: node.link, self)
         self.sessions: TableModel[OpenSession] = TableModel(
             self._session_columns(), lambda one: one.session_id, lambda one: Link.node(one.broker_id) if one.broker_id >= 0 else None, self
@@ -54,7 +64,7 @@ class ZooKeeperView(StageView):
         self.zxids = label("", "mono", selectable=True, wrap=True)
         head, details = QWidget(), QWidget()
         hbox((self.count, 1), self.search, on=head, margins=0)
-        vbox(self.value, self.stat, self.zxids, STRETCH, on=details, margins=8, spacing=8)
+        vbox((self.value, 1), self.stat, self.zxids, STRETCH, on=details, margins=(8, 2, 8, 6), spacing=6)
         set_background(details, "panel")
         details.setMinimumWidth(1)
         right = splitter(
@@ -128,8 +138,11 @@ class ZooKeeperView(StageView):
         self.path.set_text(path)
         value = "" if znode is None or not znode.value else znode.value + "…" * (znode.size_bytes > VALUE_TOLD_BYTES_MAX)
         zxids = "" if znode is None else f"czxid {hexadecimal(znode.created_zxid)}  mzxid {hexadecimal(znode.modified_zxid)}"
-        # A label breaks lines only at spaces, and Kafka writes JSON without any.
-        for shown, text in ((self.value, value.replace(',"', ', "')), (self.stat, self._stat_words(path, znode)), (self.zxids, zxids)):
+        # Setting the same text again would end the user's selection.
+        if self.value.toPlainText() != (value := visible_lines(value)):
+            self.value.setPlainText(value)
+        self.value.setVisible(bool(value))
+        for shown, text in ((self.stat, self._stat_words(path, znode)), (self.zxids, zxids)):
             if shown.text() != text:
                 shown.setText(text)
             shown.setVisible(bool(text))
@@ -155,6 +168,7 @@ class ZooKeeperView(StageView):
 
     def facts_table(self) -> QAbstractItemModel:
         """Every znode with its whole path, whichever branches are open."""
+        self.tree.refresh()
         columns = self.tree.rows.columns()
         rows = [[column.text(row) for column in columns] for row in self.tree.found([])]
         return text_table([tr(column.header) for column in columns], rows)
