@@ -20,7 +20,7 @@ __all__ = ["live"]
 pytestmark = [pytest.mark.thorough, pytest.mark.qt_log_ignore("This plugin does not support")]
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def window_lab() -> Iterator[Lab]:
     with Lab(zookeeper=3, port=0, config={"zookeeper.session.timeout.ms": "4000"}) as lab:
         lab.create_topic("orders", partitions=3)

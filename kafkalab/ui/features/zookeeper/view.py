@@ -64,7 +64,7 @@ class ZooKeeperView(StageView):
         self.zxids = label("", "mono", selectable=True, wrap=True)
         head, details = QWidget(), QWidget()
         hbox((self.count, 1), self.search, on=head, margins=0)
-        vbox((self.value, 1), self.stat, self.zxids, STRETCH, on=details, margins=(8, 2, 8, 6), spacing=6)
+        vbox((self.value, 100), self.stat, self.zxids, STRETCH, on=details, margins=(8, 2, 8, 6), spacing=6)
         set_background(details, "panel")
         details.setMinimumWidth(1)
         right = splitter(
