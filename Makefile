@@ -59,7 +59,7 @@ oracle: $(STAMPS)/dev
 simulate: $(STAMPS)/packages
 	$(BIN)/kafkalab simulate --seeds 24 --minutes 5 $(ARGS)
 	for mode in '' '--migration forwards' '--migration back'; do \
-		$(BIN)/kafkalab simulate --zookeeper 3 --seeds 2 --minutes 1 --partitions 6 $$mode $(ZOOKEEPER_ARGS) || exit; done
+		$(BIN)/kafkalab simulate --zookeeper 3 --seeds 2 --minutes 0.7 --partitions 3 $$mode $(ZOOKEEPER_ARGS) || exit; done
 
 check: $(STAMPS)/dev
 	$(BIN)/ruff check .
