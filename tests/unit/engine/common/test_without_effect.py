@@ -20,6 +20,7 @@ from kafkalab.engine.common.config import (
     TOPIC_CONFIGS,
     TOPIC_SETTINGS_WITHOUT_EFFECT,
     TOPIC_SYNONYMS,
+    ZOOKEEPER_CONFIGS,
     ConfigError,
     refuse_promises_of_safety,
     settings_without_effect,
@@ -71,7 +72,7 @@ def test_each_topic_and_group_setting_is_used_or_marked_as_without_effect() -> N
 
 
 def test_every_marked_setting_exists() -> None:
-    assert BROKER_CONFIGS.keys() >= SETTINGS_WITHOUT_EFFECT
+    assert BROKER_CONFIGS.keys() | ZOOKEEPER_CONFIGS.keys() >= SETTINGS_WITHOUT_EFFECT
     assert all(any(name.startswith(family) for name in BROKER_CONFIGS) for family in FAMILIES_WITHOUT_EFFECT)
     assert not [name for name in SETTINGS_WITHOUT_EFFECT if name.startswith(FAMILIES_WITHOUT_EFFECT)]
 
