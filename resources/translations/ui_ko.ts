@@ -1913,10 +1913,6 @@
       <translation>리더</translation>
     </message>
     <message>
-      <source>broker {id}</source>
-      <translation>브로커 {id}</translation>
-    </message>
-    <message>
       <source>leading · epoch {epoch}</source>
       <translation>리더 · 에포크 {epoch}</translation>
     </message>

@@ -46,6 +46,10 @@
       <translation>경로나 값에 이 단어가 모두 들어 있는 znode를 표시합니다.</translation>
     </message>
     <message>
+      <source>Value</source>
+      <translation>값</translation>
+    </message>
+    <message>
       <source>Servers</source>
       <translation>서버</translation>
     </message>
