@@ -129,6 +129,10 @@ class QuorumController:
         """The number of operations that are waiting or in progress."""
         return len(self._queue)
 
+    def check_records_with(self, check: Callable[[Sequence[MetadataRecord]], None]) -> None:
+        """Let a function refuse the records of any operation, with an ``ApiError``."""
+        self._queue.check = check
+
     # --- leadership ----------------------------------------------------------------------------
 
     def became_leader(self, epoch: int) -> None:

@@ -19,6 +19,7 @@ from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.operation import Plan, QueuedOperation
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataImage
 from kafkalab.engine.metadata.record_versions import encode_for
+from kafkalab.engine.protocol.metadata_records import MetadataRecord
 
 log = logging.getLogger(__name__)
 
@@ -47,6 +48,8 @@ class OperationQueue:
         self._waiting: deque[QueuedOperation] = deque()
         self._pending: QueuedOperation | None = None  # it is being prepared, or its records are not replayed yet
         self._draining = False
+        self.check: Callable[[Sequence[MetadataRecord]], None] = lambda _records: None
+        """Can refuse the records of a plan with an ``ApiError``."""
 
     def __len__(self) -> int:
         """The number of operations that are waiting or in progress."""
@@ -92,6 +95,7 @@ class OperationQueue:
             return
         try:
             plan = operation.decided = operation.plan()
+            self.check(plan.records)
         except ApiError as refusal:
             operation.refuse(refusal)
             return

@@ -11,7 +11,7 @@ releases ``/controller``: the next controller must not find an ISR or an epoch t
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import Final, ParamSpec
 
@@ -22,7 +22,18 @@ from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.metadata.image import METADATA_VERSION_FEATURE, MetadataDelta, MetadataImage
 from kafkalab.engine.migration.claim import CLAIMED_PATHS, ControllerClaim, claim, claiming_epoch, is_claimed, migration_value, release
 from kafkalab.engine.migration.copy import copy_records
-from kafkalab.engine.protocol.metadata_records import POST_MIGRATION, PRE_MIGRATION, ZkMigrationStateRecord
+from kafkalab.engine.protocol.metadata_records import (
+    IN_MIGRATION,
+    POST_MIGRATION,
+    PRE_MIGRATION,
+    AccessControlEntryRecord,
+    ClientQuotaRecord,
+    ConfigRecord,
+    DelegationTokenRecord,
+    MetadataRecord,
+    PartitionRecord,
+    ZkMigrationStateRecord,
+)
 from kafkalab.engine.telemetry.hub import TelemetrySink
 from kafkalab.engine.telemetry.migration import DriverState, MetadataCopied, MigrationDriverKey, MigrationDriverLevel, MigrationStateChanged
 from kafkalab.engine.zk_broker.election import ZOOKEEPER_METADATA_VERSION
@@ -41,6 +52,8 @@ BOOTSTRAP_RECORDS: Final = (
 )
 """The first records of a quorum that a migration has started."""
 RETRY_MS: Final = 200.0
+_MAY_NOT_FIT: Final = (AccessControlEntryRecord, ClientQuotaRecord, ConfigRecord, DelegationTokenRecord, PartitionRecord)
+"""The records with names and sizes that clients choose. Elections have none of them, and are not slowed down by a check."""
 
 _Arguments = ParamSpec("_Arguments")
 
@@ -80,6 +93,7 @@ class MigrationDriver:
         self._is_writing = False
         self.state = DriverState.INACTIVE
         client.add_listener(self._session_changed)
+        controller.check_records_with(self._check)
 
     # --- what the node tells -----------------------------------------------------------------------
 
@@ -116,6 +130,15 @@ class MigrationDriver:
             self._writer.publish(delta, image)
             self._push_when_written()
             self._report()
+
+    def _check(self, records: Sequence[MetadataRecord]) -> None:
+        """Refuse a change that ZooKeeper cannot hold, which a rollback would lose."""
+        if self._image.zk_migration_state == IN_MIGRATION and any(isinstance(record, _MAY_NOT_FIT) for record in records):
+            image, delta = self._image.copy(), MetadataDelta()
+            for record in records:
+                image.replay(record, delta)
+            # Not the writer of this attempt: there is none while ZooKeeper is away.
+            ZnodeWriter(self._client, CopiedTree(), controller_epoch=-1, epoch_version=-1, on_failed=log.error).check(delta, image)
 
     def _session_changed(self, change: SessionChange) -> None:
         if change is SessionChange.EXPIRED and self.state not in (DriverState.INACTIVE, DriverState.HANDED_BACK):
