@@ -32,7 +32,9 @@ class MigrationOutline:
         self._cluster = cluster
         self._modes = level.modes
         self._say = WindowVoice(cluster.node_name)
-        self._driver_id, self._driver = cluster.migration.driver or (-1, None)
+        driver = cluster.migration.driver
+        self._driver_id = -1 if driver is None else driver[0]
+        self._driver = None if driver is None else driver[1]
         self._next = next_move(level.modes)
         self.is_final = is_final(level.modes)
         self.is_copied = self.is_final or (bool(level.modes.controllers) and cluster.migration.is_copied)
@@ -104,7 +106,8 @@ class MigrationOutline:
             return tr("Holds the metadata in __cluster_metadata.")
         if self._driver is None:
             return tr("The quorum has no leader.") if self._modes.controllers else tr("No controllers yet.")
-        return dots(state_words(self._driver.state, self._driver_id, self._say), self._driver.state.value)
+        missing = tr("missing: {ids}").format(ids=", ".join(map(str, self._driver.awaited))) if self._driver.awaited else ""
+        return dots(state_words(self._driver.state, self._driver_id, self._say), missing, self._driver.state.value)
 
     def brokers_in(self, *modes: MetadataMode) -> str:
         """The brokers that run in these modes."""
