@@ -23,6 +23,7 @@ _JAVA_NAMES: Final = {
     "fetch.wait.max.ms": "fetch.max.wait.ms",
     "max.in.flight": "max.in.flight.requests.per.connection",
     "socket.timeout.ms": "request.timeout.ms",
+    "topic.metadata.refresh.interval.ms": "metadata.max.age.ms",
 }
 _NOT_IN_TOOLS: Final = frozenset(
     {"keys", "partition", "partitioner", "sticky.partitioning.linger.ms", "queued.max.messages.kbytes", "partition.assignment.strategy"}

@@ -20,6 +20,7 @@ from confluent_kafka import KafkaError, Message
 
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.workload.programs.report import RECENT_RECORDS_MAX, REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord
+from kafkalab.workload.programs.settings import METADATA_REFRESH_MS
 from kafkalab.workload.programs.spec import ProgramSpec
 
 POLL_S: Final = 0.05
@@ -43,7 +44,7 @@ class RunningProgram(ABC):
             "log_level": 0,
             # Restarted brokers and added partitions are noticed while the user still watches.
             "reconnect.backoff.max.ms": 1_000,
-            "topic.metadata.refresh.interval.ms": 5_000,
+            "topic.metadata.refresh.interval.ms": METADATA_REFRESH_MS,
             "metadata.max.age.ms": 900_000,
         }
         """The settings of all clients of the program."""
@@ -63,7 +64,7 @@ class RunningProgram(ABC):
     @property
     def _settings(self) -> dict[str, Any]:
         reporting = {"statistics.interval.ms": REPORT_INTERVAL_MS, "stats_cb": self._take_statistics}
-        return {**self._spec.client_settings(), **self._connecting, **reporting}
+        return {**self._connecting, **self._spec.client_settings(), **reporting}
 
     @abstractmethod
     def run(self) -> None:

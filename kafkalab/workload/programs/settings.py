@@ -13,6 +13,7 @@ TextOf = Callable[[str], str]
 """Returns the value of a setting."""
 
 INT_MAX: Final = 2**31 - 1
+METADATA_REFRESH_MS: Final = 5_000
 _FLAG: Final = ("true", "false")
 
 
@@ -144,6 +145,12 @@ _CONNECTING: Final = (
         "60000",
         translatable("A request without a response is given up after this time. Java calls it request.timeout.ms."),
         bounds=(10, 300_000),
+    ),
+    ProgramSetting(
+        "topic.metadata.refresh.interval.ms",
+        str(METADATA_REFRESH_MS),
+        translatable("How often the client asks for the leaders while it gets no error. Java calls it metadata.max.age.ms."),
+        bounds=(100, 300_000),
     ),
 )
 _TRANSACTIONS: Final = (
