@@ -27,6 +27,7 @@ PARTS: Final[Mapping[str, str]] = {
     "storage": translatable("Storage"),
     "failure": translatable("Failure", "part of the course"),
     "controllers": translatable("Controllers"),
+    "zookeeper": translatable("ZooKeeper"),
     MYSTERIES: translatable("Mysteries"),
 }
 """The titles of the course's parts, in order."""

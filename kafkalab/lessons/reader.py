@@ -11,7 +11,9 @@ from typing import Final, NamedTuple, TypeVar
 from kafkalab.engine.cluster.commands import setting_text
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.options import ClusterOptions
-from kafkalab.engine.common.config import BrokerConfig, ConfigError
+from kafkalab.engine.cluster.plan.ensemble import ENSEMBLE_SIZES
+from kafkalab.engine.cluster.plan.settings import node_settings
+from kafkalab.engine.common.config import ConfigError
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import LessonError, at_line, unknown_word
@@ -31,7 +33,7 @@ SETTINGS: Final[Mapping[str, object]] = {**QUICK, "transaction.state.log.num.par
 """Of every lesson's cluster, unless the lesson has its own."""
 NODES_MAX: Final = 9
 _SHARED_KEYS: Final = ("prepare", "unexpected", "countdown")
-HEAD_KEYS: Final = ("minutes", "kind", "brokers", "controllers", "combined", "log-dirs", "racks", "setting", *_SHARED_KEYS)
+HEAD_KEYS: Final = ("minutes", "kind", "brokers", "controllers", "zookeeper", "combined", "log-dirs", "racks", "setting", *_SHARED_KEYS)
 STEP_KEYS: Final = ("page", "point", "do", "until", "expect", "test", "steady", "replay", *_SHARED_KEYS)
 _REPEATED: Final = frozenset({"setting", "prepare", "unexpected", "do", "until", "expect", "test", "Hint", "Unexpected"})
 _HEAD_LABELS: Final = ("", "Unexpected", "Wait")
@@ -230,6 +232,7 @@ class SectionReader:
             brokers=brokers,
             controllers=self.value("controllers", lambda text: _read_count(text, NODES_MAX), brokers if is_combined else 1),
             combined=is_combined,
+            zookeeper=self.value("zookeeper", lambda text: int(_read_word(text, [str(size) for size in ENSEMBLE_SIZES])), 0),
             port=0,
             log_dirs=self.value("log-dirs", lambda text: _read_count(text, 4), 1),
             racks=self.value("racks", lambda text: tuple(text.replace(",", " ").split()), ()),
@@ -237,7 +240,7 @@ class SectionReader:
         )
         try:
             options.check()
-            BrokerConfig(options.config)
+            node_settings(options.config, brokers, on_zookeeper=bool(options.zookeeper))
         except (HostError, ConfigError) as e:
             raise LessonError(self._path, self._section.blocks[0].line, str(e)) from None
         return options

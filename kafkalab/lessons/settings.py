@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from typing import Final
 
 from kafkalab.engine.common.config import BROKER_CONFIGS, TOPIC_CONFIGS, ConfigDefinition, ConfigError, ConfigType
-from kafkalab.engine.common.config.broker_definitions import DYNAMIC_ONLY_CONFIGS
+from kafkalab.engine.common.config.broker_definitions import DYNAMIC_ONLY_CONFIGS, ZOOKEEPER_CONFIGS
 from kafkalab.engine.common.config.providers import has_variable
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.errors import unknown_word
 
-_OF_BROKERS: Final = {**BROKER_CONFIGS, **DYNAMIC_ONLY_CONFIGS}
+_OF_BROKERS: Final = {**BROKER_CONFIGS, **DYNAMIC_ONLY_CONFIGS, **ZOOKEEPER_CONFIGS}
 _PLAIN_TYPES: Final = frozenset({ConfigType.BOOLEAN, ConfigType.INT, ConfigType.SHORT, ConfigType.LONG, ConfigType.DOUBLE})
 WITH_WORDS: Final = (
     "compression.type",
@@ -23,7 +23,7 @@ WITH_WORDS: Final = (
     "replica.selector.class",
 )
 """The only allowed settings of brokers that are neither numbers nor switches. Each chooses among what is built in."""
-_OF_THE_HOST: Final = ("broker.id", "node.id")
+_OF_THE_HOST: Final = ("broker.id", "node.id", "zookeeper.metadata.migration.enable")
 
 
 def check_broker_settings(settings: Mapping[str, str | None]) -> None:

@@ -10,7 +10,8 @@ from typing import Final
 from kafkalab.engine.common.texts import translatable
 
 PAGES: Final[Mapping[str, str]] = {
-    **dict.fromkeys(("map", "failover", "quorum", "metadata-log", "cluster-settings", "topics"), ""),
+    **dict.fromkeys(("map", "failover", "quorum", "metadata-log", "migration", "cluster-settings", "topics"), ""),
+    "zookeeper": "[FILTER…]",
     "node": "ID",
     "log": "TOPIC [PARTITION]",
     **dict.fromkeys(("records", "replicas", "topic-settings", "topic-ledger"), "TOPIC"),
@@ -21,12 +22,13 @@ PAGES: Final[Mapping[str, str]] = {
     "requests": "[FILTER…]",
 }
 CONTROLS: Final[Mapping[str, str]] = {
-    **dict.fromkeys(("kill", "stop", "pause", "restart", "isolate", "cut", "delay", "power-loss"), "ID"),
+    **dict.fromkeys(("kill", "stop", "pause", "resume", "restart", "isolate", "cut", "delay", "power-loss"), "ID"),
     "heal": "[ID]",
     **dict.fromkeys(("restart-all", "add-broker", "create-topic", "write", "generate", "add-partitions", "delete-records"), ""),
     **dict.fromkeys(("elect-leaders", "roll", "clean", "add-producer", "add-consumer", "reset-offsets", "add-rule", "break"), ""),
     **dict.fromkeys(("start-program", "stop-program", "crash-program", "program-settings", "duplicate-program"), "NAME"),
     **dict.fromkeys(("address", "connect", "palette", "timeline", "field", "segments", "why"), ""),
+    **dict.fromkeys(("migrate", "roll-back"), ""),
     "setting": "NAME",
     "tab": "PAGE",
 }

@@ -14,7 +14,7 @@ from kafkalab.lessons.orders import CommandOrder, LessonOrder, WaitOrder
 
 PATIENCE_S: Final = 8
 """A longer wait needs a countdown."""
-_SESSION: Final = "broker.session.timeout.ms"
+_SESSIONS: Final = ("broker.session.timeout.ms", "zookeeper.session.timeout.ms")
 _SILENT_ENDS: Final = ("kill", "pause", "power-loss")
 _AFTER_FENCING: Final = ("fenced", "leader", "leader-epoch", "leader-share", "isr", "isr-size", "under-replicated")
 _AFTER_EVICTION: Final = ("members", "idle-members", "generation", "group-state")
@@ -36,8 +36,9 @@ def _long_wait(lesson: Lesson, step: LessonStep) -> str:
         return f"'steady' is over {PATIENCE_S} s"
     if step.button and step.steady_s + _longest_s(step.test or step.do) > PATIENCE_S:
         return f"its {'trial' if step.test else 'button'} may wait for over {PATIENCE_S} s"
-    if _gives(step.do, _SILENT_ENDS) and _awaits(step, _AFTER_FENCING) and int(lesson.options.config[_SESSION]) > PATIENCE_S * 1000:
-        return f"it waits for {_SESSION}, which is over {PATIENCE_S} s"
+    long_session = next((name for name in _SESSIONS if int(lesson.options.config.get(name, 0)) > PATIENCE_S * 1000), None)
+    if long_session and _gives(step.do, _SILENT_ENDS) and _awaits(step, _AFTER_FENCING):
+        return f"it waits for {long_session}, which is over {PATIENCE_S} s"
     if _gives(step.do, ["crash-program"]) and _awaits(step, _AFTER_EVICTION):
         return "it waits for the session of a crashed consumer"
     return ""

@@ -1,6 +1,6 @@
 """The vocabulary of conditions and of the numbers in texts, by subject. resources/manual/writing-lessons.md has a row for each."""
 
-from kafkalab.lessons.quantities import activity, groups, ledger, links, logs, nodes, programs, quorum, records, topics
+from kafkalab.lessons.quantities import activity, groups, ledger, links, logs, nodes, programs, quorum, records, topics, zookeeper
 from kafkalab.lessons.quantities.table import QUANTITIES, Quantity, Value
 
 __all__ = [
@@ -17,4 +17,5 @@ __all__ = [
     "quorum",
     "records",
     "topics",
+    "zookeeper",
 ]

@@ -55,6 +55,18 @@ def events(facts: Facts, *words: str) -> Value:
     return facts.observer.events.count(words, _event_test(*words), facts.events_end)
 
 
+def _check_event(name: str, field: str, *pairs: str) -> None:
+    _event_test(name, f"{field}=*", *pairs)
+
+
+@quantity("event", "KIND FIELD [FIELD=VALUE…]", check=_check_event)
+def event(facts: Facts, name: str, field: str, *pairs: str) -> Value:
+    """A field of the newest event of a kind that has these values."""
+    _check_event(name, field, *pairs)
+    value = next((getattr(one, field) for one in filter(_event_test(name, *pairs), reversed(facts.events))), None)
+    return value if value is None or type(value) in (int, float) else tuple(map(str, value)) if isinstance(value, tuple) else str(value)
+
+
 def _check_finding(kind: str | None = None) -> None:
     if kind is not None and kind not in _FINDINGS:
         raise unknown_word(kind, _FINDINGS)

@@ -51,9 +51,16 @@ def running_nodes(facts: Facts) -> Value:
     return sum(node.is_running for node in facts.snapshot.nodes)
 
 
+@quantity("other-broker", "NODE [NUMBER]")
+def other_broker(facts: Facts, node_id: int, number: int = 1) -> Value:
+    """The first, second … of the brokers besides one node."""
+    others = sorted(node.node_id for node in facts.snapshot.nodes if "broker" in node.roles and node.node_id != node_id)
+    return others[number - 1] if 0 < number <= len(others) else None
+
+
 @quantity("active-controller")
 def active_controller(facts: Facts) -> Value:
-    """The leader of the quorum."""
+    """The leader of the quorum, or the broker that was elected in ZooKeeper."""
     return None if facts.snapshot.controller < 0 else facts.snapshot.controller
 
 

@@ -70,6 +70,13 @@ def leader(facts: Facts, partition: TopicPartition) -> Value:
     return None if (found := partition_of(facts, partition)) is None or found.leader < 0 else found.leader
 
 
+@quantity("acting-leaders", "PARTITION")
+def acting_leaders(facts: Facts, partition: TopicPartition) -> Value:
+    """The brokers that take themselves for the leader."""
+    found = partition_of(facts, partition)
+    return None if found is None else tuple(sorted(node_id for node_id, one in found.replica_states.items() if one.is_leader)) or None
+
+
 @quantity("follower", "PARTITION [NUMBER]")
 def follower(facts: Facts, partition: TopicPartition, number: int = 1) -> Value:
     """The first, second … of the replicas that do not lead."""

@@ -30,6 +30,7 @@ Widget = TypeVar("Widget", bound=QWidget)
 _OF_NODE: Final[Mapping[str, str]] = {
     **{verb: f"node.{verb}" for verb in ("kill", "stop", "pause", "restart")},
     **{verb: f"link.{verb}" for verb in ("isolate", "cut", "delay", "heal")},
+    "resume": "node.pause",
     "power-loss": "node.power_loss",
 }
 _OF_PROGRAM: Final[Mapping[str, str]] = {
@@ -55,6 +56,8 @@ _OTHERS: Final[Mapping[str, str]] = {
     "reset-offsets": "groups.reset",
     "add-rule": "rules.add",
     "break": "rules.break",
+    "migrate": "migration.next",
+    "roll-back": "migration.back",
     "connect": "clients.connect",
     "palette": "go.palette",
     "timeline": "view.timeline",

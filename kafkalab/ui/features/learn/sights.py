@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Final, cast
+from typing import Final, Protocol, cast
 
 from kafkalab.ui.bridge.programs import Programs
 from kafkalab.ui.model.client_entries import client_entries
@@ -19,6 +19,8 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "failover": (CLUSTER, "failover"),
     "quorum": (CLUSTER, "metadata"),
     "metadata-log": (CLUSTER, "metadata_log"),
+    "zookeeper": (CLUSTER, "zookeeper"),
+    "migration": (CLUSTER, "migration"),
     "cluster-settings": (CLUSTER, "settings"),
     "node": (NODE, "details"),
     "topics": (TOPICS, "all"),
@@ -47,6 +49,10 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "findings": ("Findings", "all"),
 }
 """The page and tab for each word of :data:`kafkalab.lessons.sights.PAGES`."""
+
+
+class _FiltersZnodes(Protocol):
+    def filter_znodes(self, words: str) -> None: ...
 
 
 def node_named(word: str) -> Link:
@@ -97,4 +103,6 @@ def show_sight(context: WindowContext, words: Sequence[str]) -> bool:
     context.show_page(page, tab)
     if word == "programs" and arguments:
         select_program(context, arguments[0])
+    elif word == "zookeeper" and context.stage.tab.key == tab:
+        cast("_FiltersZnodes", context.stage.tab.content()).filter_znodes(" ".join(arguments))
     return True

@@ -112,6 +112,10 @@ class ZooKeeperView(StageView):
             Column(translatable("Time left"), lambda one: sign(one).left, mono=True, tone=lambda one: sign(one).tone),
         )
 
+    def filter_znodes(self, words: str) -> None:
+        """Fill in the filter, as a lesson asks."""
+        self.search.setText(words)
+
     def apply(self, changes: ChangeSet) -> None:
         """Times change with every sample; the tree is read only when it has changed."""
         self._is_tree_stale |= Part.ZNODES in changes

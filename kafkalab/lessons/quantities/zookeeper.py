@@ -1,0 +1,96 @@
+"""Quantities of a ZooKeeper ensemble, of the migration from it, and of a controller's failover in either mode."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final
+
+from kafkalab.engine.common.metadata_mode import ZOOKEEPER, MetadataMode
+from kafkalab.engine.telemetry.events import Event, NodeKilled, QuorumLeaderElected, TopicCreated
+from kafkalab.engine.telemetry.migration import MigrationKey, MigrationLevel
+from kafkalab.engine.telemetry.zookeeper import ControllerElectionStepped, ZkSessionsKey, ZkSessionsLevel, ZnodeKey, ZnodeLevel
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.quantities.table import Value, quantity
+
+
+@quantity("zookeeper-connect")
+def zookeeper_connect(facts: Facts) -> Value:
+    """The addresses of the ensemble's servers."""
+    return ",".join(node.address for node in facts.snapshot.nodes if ZOOKEEPER in node.roles) or None
+
+
+@quantity("zookeeper-leader")
+def zookeeper_leader(facts: Facts) -> Value:
+    """The server that leads the ensemble."""
+    return None if facts.snapshot.zookeeper_leader < 0 else facts.snapshot.zookeeper_leader
+
+
+def _znode(facts: Facts, path: str) -> ZnodeLevel | None:
+    found, root = facts.levels.get(ZnodeKey(path)), facts.levels.get(ZnodeKey("/"))
+    # The report of a former leader outlasts a znode that was deleted as the leader changed.
+    return found if isinstance(found, ZnodeLevel) and isinstance(root, ZnodeLevel) and found.epoch >= root.epoch else None
+
+
+@quantity("znode", "PATH")
+def znode(facts: Facts, path: str) -> Value:
+    """The value of a znode, as the window shows it."""
+    return None if (found := _znode(facts, path)) is None else found.value or ""
+
+
+@quantity("znode-owner", "PATH")
+def znode_owner(facts: Facts, path: str) -> Value:
+    """The broker with whose session an ephemeral znode ends."""
+    found, level = _znode(facts, path), facts.levels.get(ZkSessionsKey(facts.snapshot.zookeeper_leader))
+    if found is None or not isinstance(level, ZkSessionsLevel):
+        return None
+    return next((one.broker_id for one in level.sessions if one.session_id == found.owner and one.broker_id >= 0), None)
+
+
+@quantity("migration", words=("busy", "controllers", "dual_write", "brokers", "end"))
+def migration(facts: Facts) -> Value:
+    """The goals of ``migrate-to-kraft`` that are reached. A node has its new mode before it restarts, so a command hides them."""
+    level = facts.levels.get(MigrationKey())
+    if not isinstance(level, MigrationLevel):
+        return None
+    if level.is_busy:
+        return "busy"
+    brokers, controllers = set(level.modes.brokers.values()), set(level.modes.controllers.values())
+    goals = {
+        "controllers": bool(controllers),
+        "dual_write": MetadataMode.ZOOKEEPER not in brokers | controllers,
+        "brokers": brokers == {MetadataMode.KRAFT},
+        "end": not level.modes.ensemble,
+    }
+    return tuple(goal for goal, is_reached in goals.items() if is_reached) or None
+
+
+def _is_step(event: Event, step: str) -> bool:
+    return isinstance(event, ControllerElectionStepped) and event.step == step
+
+
+_MOMENTS: Final[dict[str, Callable[[Event], bool]]] = {
+    "kill": lambda event: isinstance(event, NodeKilled),
+    "elected": lambda event: isinstance(event, QuorumLeaderElected) or _is_step(event, "won"),
+    "read": lambda event: _is_step(event, "read"),
+    "pushed": lambda event: _is_step(event, "pushed"),
+    "topic": lambda event: isinstance(event, TopicCreated),
+}
+
+
+def _check_moments(*names: str) -> None:
+    for name in names:
+        if name not in _MOMENTS:
+            raise unknown_word(name, _MOMENTS)
+
+
+@quantity("takeover-ms", "FROM TO", check=_check_moments)
+def takeover_ms(facts: Facts, start: str, end: str) -> Value:
+    """The time between two moments of the failover after the last kill, by the nodes' own reports."""
+    _check_moments(start, end)
+    events = facts.events
+    if (killed_ms := max((event.at_ms for event in events if isinstance(event, NodeKilled)), default=None)) is None:
+        return None
+    since = [event for event in events if event.at_ms >= killed_ms]
+    start_ms, end_ms = (min((event.at_ms for event in since if _MOMENTS[name](event)), default=None) for name in (start, end))
+    return None if start_ms is None or end_ms is None else round(end_ms - start_ms)
