@@ -29,6 +29,10 @@
       <translation>컨트롤러</translation>
     </message>
     <message>
+      <source>ZooKeeper</source>
+      <translation>주키퍼</translation>
+    </message>
+    <message>
       <source>Mysteries</source>
       <translation>미스터리</translation>
     </message>

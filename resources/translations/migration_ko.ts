@@ -159,6 +159,10 @@
       <translation>아직 컨트롤러가 없습니다.</translation>
     </message>
     <message>
+      <source>missing: {ids}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Brokers in this mode: {ids}</source>
       <translation>이 모드의 브로커: {ids}</translation>
     </message>

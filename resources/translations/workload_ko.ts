@@ -287,6 +287,10 @@
       <translation>이 시간 동안 응답이 없는 요청은 포기합니다. Java에서는 request.timeout.ms입니다.</translation>
     </message>
     <message>
+      <source>How often the client asks for the leaders while it gets no error. Java calls it metadata.max.age.ms.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>With 0, there are no transactions. The program's name is its transactional.id.</source>
       <translation>0이면 트랜잭션을 쓰지 않습니다. 프로그램의 이름이 transactional.id입니다.</translation>
     </message>
