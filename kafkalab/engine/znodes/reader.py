@@ -99,7 +99,7 @@ def topic_records(
     if not stored:
         log.warning("The znode %s is ignored: it is not a topic in Kafka's format.", paths.topic(name))
         return []
-    topic_id = stored.topic_id or (known and known.topic_id)
+    topic_id = stored.topic_id or (None if known is None else known.topic_id)
     if topic_id is None or topic_id in taken_ids or topic_id in (ZERO_UUID, METADATA_TOPIC_ID):
         topic_id = settings.id_from(name, tree.znodes[paths.topic(name)].czxid)
     config = paths.topic_config(name)

@@ -126,8 +126,8 @@ class ZnodeWriter:
         for topic, partition_ids in _changed_topics(delta, image).items():
             self._write_topic(topic, partition_ids, _is_reassigned(topic, partition_ids, delta))
         for path in dict.fromkeys((*self._settings_paths(delta, acls), *stored)):
-            name = reader.topic_configured_by(path)
-            if name is None or name in image.topics_by_name:
+            configured = reader.topic_configured_by(path)
+            if configured is None or configured in image.topics_by_name:
                 self._write_settings(path, image, acls, is_repeated=path in repeated)
         if delta.producer_ids_changed and image.next_producer_id != values.next_producer_id_of(self.tree.data(paths.PRODUCER_ID_BLOCK)):
             self._put(paths.PRODUCER_ID_BLOCK, values.producer_id_block_value(self.block_owner_id, image.next_producer_id))

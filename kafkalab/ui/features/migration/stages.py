@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.migration.steps import is_final, is_handing_back, next_move
-from kafkalab.engine.telemetry.migration import DriverState, MigrationLevel, MigrationStep
+from kafkalab.engine.telemetry.migration import DriverState, MigrationDriverLevel, MigrationLevel, MigrationStep
 from kafkalab.engine.telemetry.wording import words_of
 from kafkalab.engine.telemetry.wording.migration import state_words, step_words
 from kafkalab.ui.language import tr, tr_message
@@ -34,7 +34,7 @@ class MigrationOutline:
         self._say = WindowVoice(cluster.node_name)
         driver = cluster.migration.driver
         self._driver_id = -1 if driver is None else driver[0]
-        self._driver = None if driver is None else driver[1]
+        self._driver: MigrationDriverLevel | None = None if driver is None else driver[1]
         self._next = next_move(level.modes)
         self.is_final = is_final(level.modes)
         self.is_copied = self.is_final or (bool(level.modes.controllers) and cluster.migration.is_copied)
