@@ -10,7 +10,7 @@ from kafkalab.engine.common.random_source import Random
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.zookeeper.server.settings import ZooKeeperSettings
 from kafkalab.engine.zookeeper.server.transactions import SessionEntry
-from kafkalab.engine.zookeeper.server.tree import ZnodeTree
+from kafkalab.engine.zookeeper.server.tree import DataTree
 from kafkalab.engine.zookeeper.server.watches import WatchTable, ZnodeWatcher
 from kafkalab.engine.zookeeper.zab.interface import AtomicBroadcast
 
@@ -61,7 +61,7 @@ class ZkServerState:
     is_standalone: bool
     clock: Clock
     rng: Random
-    tree: ZnodeTree = field(default_factory=ZnodeTree)
+    tree: DataTree = field(default_factory=DataTree)
     sessions: dict[int, SessionEntry] = field(default_factory=dict)
     deadlines_ms: dict[int, float] = field(default_factory=dict)
     """On the leader: when each session expires. A session whose expiry is proposed has none."""

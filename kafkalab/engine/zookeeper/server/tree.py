@@ -95,7 +95,7 @@ def _parent_of(path: str) -> str:
     return path.rpartition("/")[0] or "/"
 
 
-class ZnodeTree:
+class DataTree:
     """The znodes by their paths; a parent always precedes its children."""
 
     def __init__(self) -> None:
@@ -289,13 +289,13 @@ class ZnodeTree:
             self._link(path, TreeNode(data, OPEN_ACL if acls == OPEN_ACL else acls, *reader.unpack(_NUMBERS)))
 
 
-_WRITES: Final[dict[int, Callable[[ZnodeTree, ZkRequest, WriteStamp], ZkReply]]] = {
-    OpCode.CREATE: ZnodeTree._create,
-    OpCode.CREATE2: ZnodeTree._create,
-    OpCode.DELETE: ZnodeTree._delete,
-    OpCode.SET_DATA: ZnodeTree._set_data,
-    OpCode.SET_ACL: ZnodeTree._set_acl,
-    OpCode.CHECK: ZnodeTree._check,
+_WRITES: Final[dict[int, Callable[[DataTree, ZkRequest, WriteStamp], ZkReply]]] = {
+    OpCode.CREATE: DataTree._create,
+    OpCode.CREATE2: DataTree._create,
+    OpCode.DELETE: DataTree._delete,
+    OpCode.SET_DATA: DataTree._set_data,
+    OpCode.SET_ACL: DataTree._set_acl,
+    OpCode.CHECK: DataTree._check,
 }
 TREE_WRITES: Final = frozenset({*_WRITES, OpCode.MULTI})
 TREE_READS: Final = frozenset(

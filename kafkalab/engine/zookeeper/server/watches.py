@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final, Protocol
 
 from kafkalab.engine.zookeeper.server.access import Identities, is_allowed
-from kafkalab.engine.zookeeper.server.tree import ZnodeChange, ZnodeTree
+from kafkalab.engine.zookeeper.server.tree import DataTree, ZnodeChange
 from kafkalab.engine.zookeeper.wire import MAY_READ, WatchEvent, WatchEventType, ZkRequest
 
 WatchKey = tuple[str, bool]
@@ -74,7 +74,7 @@ class WatchTable:
                 watcher.notify(WatchEvent(change.event, change.path))
         return bool(watchers)
 
-    def renew(self, request: ZkRequest, watcher: ZnodeWatcher, tree: ZnodeTree) -> None:
+    def renew(self, request: ZkRequest, watcher: ZnodeWatcher, tree: DataTree) -> None:
         """Handle setWatches: a client that has reconnected gets the events that it has missed, and its other watches back."""
         for path in request.data_watches:
             node = tree.node_at(path)
