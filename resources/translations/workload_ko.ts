@@ -288,7 +288,7 @@
     </message>
     <message>
       <source>How often the client asks for the leaders while it gets no error. Java calls it metadata.max.age.ms.</source>
-      <translation type="unfinished" />
+      <translation>오류가 없을 때 클라이언트가 리더를 묻는 주기입니다. Java에서는 metadata.max.age.ms라고 합니다.</translation>
     </message>
     <message>
       <source>With 0, there are no transactions. The program's name is its transactional.id.</source>
