@@ -32,10 +32,11 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     _, ended, vacant, won, lost, read, pushed = succession(cluster.events, former.epoch)
     name = cluster.node_name(former.leader)
     race = tr("{node} won against {ids}") if lost else tr("{node} won")
+    losers = and_list(sorted({one.node_id for one in lost})) if lost else ""
     told = (
         (tr("Session closed") if ended and not ended.is_expired else tr("Session expired"), ended, tr("of {node}").format(node=name)),
         (unmarked(tr("/controller gone")), vacant, tr("watches fire")),
-        (tr("Race"), won, won and race.format(node=cluster.node_name(won.node_id), ids=and_list(sorted({one.node_id for one in lost})))),
+        (tr("Race"), won, won and race.format(node=cluster.node_name(won.node_id), ids=losers)),
         (tr("State read"), read, read and trn("{n} znode", "{n} znodes", read.znodes)),
         (tr("State pushed"), pushed, pushed and trn("{n} partition", "{n} partitions", pushed.partitions)),
     )

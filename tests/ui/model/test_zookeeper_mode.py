@@ -87,6 +87,13 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
     assert why(model, Link.controller())[0].startswith("No session has ended")
 
 
+def test_a_race_can_have_a_winner_and_no_loser(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:
+    for broker_id in (3, 1):
+        cluster.kill(broker_id)
+        cluster.run(model, 3_500)
+    assert controller_steps(model, model.now_ms)[1][2].detail == "broker 2 won"
+
+
 def test_a_broker_that_is_cut_off_from_zookeeper_alone(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:
     cluster.fall_silent(2)
     cluster.run(model, 500)
