@@ -151,6 +151,8 @@ def _script(arguments: argparse.Namespace, user: User) -> Steps:
             yield home.isVisible
             yield _after(2 * SETTLE_S)
         else:
+            # The lesson's window is fitted to the screen, and the offscreen platform has a small one.
+            learner.lesson.window.resize(home.size())
             yield from learner.play(partial(look, entry.id))
 
 
