@@ -160,7 +160,7 @@
     </message>
     <message>
       <source>missing: {ids}</source>
-      <translation type="unfinished" />
+      <translation>미등록: {ids}</translation>
     </message>
     <message>
       <source>Brokers in this mode: {ids}</source>
