@@ -20,7 +20,7 @@ _OF_LOG_DIRECTORY: Final = re.compile(
     r"(\.tmp|\.part)?"
 )
 _ZOOKEEPER_DIRECTORY: Final = "zab-1"
-_OF_ZOOKEEPER: Final = re.compile(r"(epochs|(log|snapshot)\.[0-9a-f]{16})(\.tmp|\.part)?")
+_OF_ZOOKEEPER: Final = re.compile(r"(epochs|(log|snapshot)\.[0-9a-f]{16}(\.damaged)?)(\.tmp|\.part)?")
 """The names of ``zookeeper/zab/history.py``, which a KRaft cluster does not import."""
 
 

@@ -45,3 +45,13 @@ def decode_proposals(data: bytes) -> tuple[list[Proposal], int]:
         proposals.append(Proposal(zxid, time_ms, server_id, body[_HEAD.size :]))
         position = start + size
     return proposals, position
+
+
+def is_unfinished(tail: bytes) -> bool:
+    """Whether the bytes after the last intact proposal are no more than the beginning of one."""
+    if len(tail) < OVERHEAD_BYTES or not any(tail):
+        return True
+    size, _ = _ENVELOPE.unpack_from(tail)
+    zxid, _, _ = _HEAD.unpack_from(tail, _ENVELOPE.size)
+    # The size itself may be the damaged part. Then the next zxid follows somewhere.
+    return size > len(tail) - _ENVELOPE.size and (zxid + 1).to_bytes(9, "big", signed=True)[1:] not in tail

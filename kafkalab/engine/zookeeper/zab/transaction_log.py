@@ -14,7 +14,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from kafkalab.engine.log.disk.storage import Done, Storage, StorageError
-from kafkalab.engine.zookeeper.zab.proposals import OVERHEAD_BYTES, Proposal, decode_proposals, encode_proposals
+from kafkalab.engine.zookeeper.zab.proposals import OVERHEAD_BYTES, Proposal, decode_proposals, encode_proposals, is_unfinished
 
 log = logging.getLogger(__name__)
 
@@ -76,12 +76,28 @@ class ZabLog:
             last_zxid = max(last_zxid, end_zxid)
             if start == starts[-1] and end_zxid == last_zxid:
                 if size_bytes < len(data):
-                    log.info("%s is torn after transaction %#x: %d bytes are cut off", path, end_zxid, len(data) - size_bytes)
+                    self._note_cut(path, end_zxid, data[size_bytes:])
                 self._continue(start, size_bytes, last_zxid)
                 return proposals
         # The server is new, or it has applied transactions and saved a snapshot before its own log had them.
         self._continue(last_zxid, 0, last_zxid)
         return proposals
+
+    def _note_cut(self, path: Path, end_zxid: int, tail: bytes) -> None:
+        if is_unfinished(tail):
+            log.info("%s is torn after transaction %#x: %d bytes are cut off", path, end_zxid, len(tail))
+            return
+        # A power loss can leave a hole among transactions that were never acknowledged, so the server cannot refuse to start.
+        kept = Path(f"{self._files.path(end_zxid)}.damaged")
+        self._storage.replace(kept, tail)
+        log.warning(
+            "%s is damaged after transaction %#x. The %d bytes from there on are moved to %s; "
+            "their transactions are lost unless another server has them.",
+            path,
+            end_zxid,
+            len(tail),
+            kept.name,
+        )
 
     def append(self, proposals: Sequence[Proposal]) -> None:
         """Write and sync in the background."""

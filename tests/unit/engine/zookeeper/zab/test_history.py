@@ -59,13 +59,18 @@ def test_a_log_that_is_torn_at_any_byte_is_cut_there_and_continued(tmp_path: Pat
         assert Letters(tmp_path).state == b"ab"[: size // (OVERHEAD_BYTES + 1)] + b"z"
 
 
+@pytest.mark.expects_warnings
 @pytest.mark.parametrize("damage", [bytes(OVERHEAD_BYTES + 1), b"\xff" * 4, b"\x01"], ids=["hole", "size", "bit"])
-def test_nothing_after_damage_is_read(tmp_path: Path, damage: bytes) -> None:
+def test_what_follows_damage_is_not_read_but_kept_with_a_warning(tmp_path: Path, damage: bytes, caplog: pytest.LogCaptureFixture) -> None:
     Letters(tmp_path).add(b"abc").history.close()
     with files(tmp_path, "log")[0].open("r+b") as file:
         file.seek(OVERHEAD_BYTES + 1)
         file.write(damage)
+    whole = files(tmp_path, "log")[0].read_bytes()
     assert Letters(tmp_path).state == b"a"
+    assert [path.name for path in files(tmp_path, "log")] == ["log.0000000000000000", "log.0000000100000001.damaged"]
+    assert b"".join(path.read_bytes() for path in files(tmp_path, "log")) == whole
+    assert "lost unless another server has them" in caplog.text
 
 
 def test_old_snapshots_and_their_logs_are_purged_and_nothing_else(tmp_path: Path) -> None:

@@ -248,6 +248,7 @@ def test_states_and_progress_are_reported() -> None:
     ]
 
 
+@pytest.mark.expects_warnings  # a power loss may leave a hole in the log
 @pytest.mark.parametrize("seeds", [range(7), thorough(range(7, 100))], ids=str)
 def test_random_schedules_lose_nothing_and_keep_one_order(seeds: range) -> None:
     counts = sum(map(run_schedule, seeds), Counter())
@@ -264,6 +265,7 @@ def test_random_schedules_lose_nothing_and_keep_one_order(seeds: range) -> None:
     ],
     ids=["acknowledges before the sync", "does not store its epoch", "truncates only in memory"],
 )
+@pytest.mark.expects_warnings
 def test_random_schedules_find_a_planted_bug(monkeypatch: pytest.MonkeyPatch, owner: type, name: str, planted: object) -> None:
     monkeypatch.setattr(owner, name, planted)
     with pytest.raises(AssertionError):
