@@ -270,8 +270,14 @@ class ClusterMigration:
             if not isinstance(member, QuorumLevel) or member.state not in ("leader", "follower"):
                 return translatable("controller {node_id} knows no leader of the quorum").format(node_id=node_id)
         drivers = [level for level in levels.values() if isinstance(level, MigrationDriverLevel)]
-        state = max(drivers, key=lambda level: level.epoch).state if drivers else DriverState.INACTIVE
+        driver = max(drivers, key=lambda level: level.epoch, default=None)
+        state = DriverState.INACTIVE if driver is None else driver.state
         if (awaited := awaited_state(modes)) is not None and not has_reached(state, awaited):
+            if driver is not None and driver.unreadable:
+                text = translatable("{path} is not in Kafka's format, and its topic would be lost; mend or delete that znode")
+                return text.format(path=driver.unreadable[0])
+            if driver is not None and driver.awaited:
+                return translatable("the controllers wait for nodes {ids} to register").format(ids=listed(driver.awaited))
             return translatable("the controllers are in state {state}, not {awaited}").format(state=state.value, awaited=awaited.value)
         if is_handing_back(modes) and active_controller(levels)[0] not in modes.brokers:
             return translatable("no broker is the controller")

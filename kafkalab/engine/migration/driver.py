@@ -42,7 +42,7 @@ from kafkalab.engine.znodes import paths, reader
 from kafkalab.engine.znodes.tree import CopiedTree, TreeReading, read_tree
 from kafkalab.engine.znodes.writer import ZnodeWriter
 from kafkalab.engine.zookeeper.client import SessionChange, ZooKeeperClient
-from kafkalab.engine.zookeeper.wire import WatchEvent, ZkReply
+from kafkalab.engine.zookeeper.wire import WatchEvent, ZkReply, ZnodeStat
 
 log = logging.getLogger(__name__)
 
@@ -52,6 +52,7 @@ BOOTSTRAP_RECORDS: Final = (
 )
 """The first records of a quorum that a migration has started."""
 RETRY_MS: Final = 200.0
+MENDING_POLL_MS: Final = 1_000.0
 _MAY_NOT_FIT: Final = (AccessControlEntryRecord, ClientQuotaRecord, ConfigRecord, DelegationTokenRecord, PartitionRecord)
 """The records with names and sizes that clients choose. Elections have none of them, and are not slowed down by a check."""
 
@@ -89,6 +90,7 @@ class MigrationDriver:
         self._attempt = 0
         """Callbacks of earlier attempts are ignored."""
         self._awaited: tuple[int, ...] = ()
+        self._unreadable: tuple[str, ...] = ()
         self._changed_at = self._written_at = -1
         self._is_writing = False
         self.state = DriverState.INACTIVE
@@ -186,27 +188,43 @@ class MigrationDriver:
     # --- before the copy ---------------------------------------------------------------------------
 
     def _look_for_brokers(self) -> None:
-        """Every broker that is alive or has a replica must have registered: the others could not be reached after the claim."""
-        tree, needed = CopiedTree(), set[int]()
+        """Every broker that is alive or has a replica must have registered: the others could not be reached after the claim.
+
+        A topic that has had partitions must be readable: the copy would leave it out, and its znode could no longer be mended.
+        """
+        tree, used = CopiedTree(), set[str]()
         ready = {broker.broker_id for broker in self._image.alive_brokers()}
 
-        def read_topics(names: list[str]) -> None:
-            for name in names:
-                reading.znode(paths.topic(name))
-
         def read_brokers(names: list[str]) -> None:
-            needed.update(int(name) for name in names if name.isascii() and name.isdecimal())
-            if ready and needed <= ready:
-                reading.folder(paths.TOPICS, read_topics)
+            for name in names:
+                reading.znode(f"{paths.BROKER_IDS}/{name}")
+            # The replies come in order, so the registrations are read by then.
+            reading.folder(paths.TOPICS, read_topics)
+
+        def read_topics(names: list[str]) -> None:
+            if ready and reader.registered_brokers(tree).keys() <= ready:
+                for name in names:
+                    reading.znode(paths.topic(name), then=partial(note_use, name))
+
+        def note_use(name: str, stat: ZnodeStat) -> None:
+            if stat.num_children:
+                used.add(name)
 
         def decide() -> None:
-            for topic in filter(None, (reader.stored_topic(tree, name) for name in tree.children(paths.TOPICS))):
-                needed.update(replica for partition in topic.partitions for replica in partition.replicas)
+            topics = {name: reader.stored_topic(tree, name) for name in tree.children(paths.TOPICS)}
+            needed = {replica for topic in topics.values() if topic for partition in topic.partitions for replica in partition.replicas}
+            needed.update(reader.registered_brokers(tree))
+            unreadable = tuple(paths.topic(name) for name, topic in topics.items() if topic is None and name in used)
             # After a claim the cluster has no other controller, so waiting would help no broker.
-            if is_claimed(tree) or (ready and needed <= ready):
+            if is_claimed(tree) or (ready and needed <= ready and not unreadable):
                 self._become_controller()
-            else:
-                self._enter(DriverState.WAIT_FOR_BROKERS, needed - ready)
+                return
+            if unreadable and unreadable != self._unreadable:
+                log.warning("The migration waits until these znodes of topics are mended or deleted: %s", ", ".join(unreadable))
+            self._unreadable = unreadable
+            self._enter(DriverState.WAIT_FOR_BROKERS, needed - ready)
+            if unreadable:
+                self._retry.set(MENDING_POLL_MS, self._begin)
 
         reading = TreeReading(self._client, tree, self._in_attempt(decide))
         reading.znode(paths.CONTROLLER)
@@ -352,6 +370,7 @@ class MigrationDriver:
             epoch=self._epoch,
             is_copied=not self._controller.awaits_metadata,
             awaited=self._awaited,
+            unreadable=self._unreadable if self.state is DriverState.WAIT_FOR_BROKERS else (),
             kraft_offset=self._changed_at,
             zookeeper_offset=self._written_at,
         )

@@ -88,6 +88,8 @@ class MigrationDriverLevel(ByFields):
     """The offset in the metadata log of the last change."""
     zookeeper_offset: int
     """The offset up to which ZooKeeper has the changes; -1 while that is not known."""
+    unreadable: tuple[str, ...] = ()
+    """The znodes of topics that must be mended or deleted before the copy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
