@@ -121,7 +121,8 @@ class NodeDirectories:
             of_kraft = "a KRaft node, which cannot run on ZooKeeper"
             raise ForeignDirectory(f"{file} has version={meta.version}. It belongs to {of_kraft if meta.version else of_zookeeper}")
         if meta.cluster_id != cluster_id:
-            raise ForeignDirectory(f"{file} belongs to cluster {meta.cluster_id}, this one is {cluster_id}")
+            advice = "" if meta.version else ". Check zookeeper.connect with its chroot, and ZooKeeper's dataDir; or choose other log.dirs"
+            raise ForeignDirectory(f"{file} belongs to cluster {meta.cluster_id}, this one is {cluster_id}{advice}")
         if meta.node_id != node_id:
             raise ForeignDirectory(f"{file} belongs to node {meta.node_id}, this one is {node_id}")
 

@@ -24,7 +24,7 @@ from kafkalab.engine.zookeeper.wire import EPHEMERAL, WatchEvent, ZkCode, ZkRepl
 log = logging.getLogger(__name__)
 
 RETRY_BACKOFF_MS: Final = 1_000.0
-NO_ZOOKEEPER: Final = translatable("Timed out waiting for a connection to ZooKeeper at {address}")
+NO_ZOOKEEPER: Final = translatable("Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect.")
 
 
 def connection_timeout_ms(config: BrokerConfig) -> int:
@@ -98,7 +98,8 @@ class ZnodeRegistration:
         if reply.error == ZkCode.NO_NODE and self._has_logs():
             # A controller without topics would make the broker set all of its logs aside.
             text = translatable(
-                "Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Check zookeeper.connect."
+                "Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. "
+                "Put ZooKeeper's folder back, or check zookeeper.connect."
             )
             self._on_failed(text.format(broker_id=self._node_id, cluster_id=self._cluster_id))
         elif reply.error != ZkCode.SESSION_EXPIRED:

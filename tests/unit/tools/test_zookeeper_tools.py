@@ -146,3 +146,12 @@ def test_three_daemons_form_an_ensemble_that_survives_one(ports: Iterator[int]) 
     wait_for(lambda: run_tool("zookeeper-shell", f"localhost:{addresses[3]}", "create", "/a", "kept").code == 0, "a leader")
     assert run_tool("zookeeper-server-stop", "--node-id", "3").code == 0
     wait_for(lambda: shell(f"localhost:{addresses[1]}", "sync /", "get /a")[0][-1:] == ["kept"], "the znode on another server")
+
+
+@pytest.mark.thorough
+def test_a_broker_without_zookeeper_says_what_to_do(ports: Iterator[int]) -> None:
+    lines = ["broker.id=0", f"listeners=PLAINTEXT://localhost:{next(ports)}", "log.dirs=kafka-logs"]
+    lines += [f"zookeeper.connect=localhost:{next(ports)}", "zookeeper.connection.timeout.ms=100"]
+    Path("server.properties").write_text("\n".join(lines))
+    ended = command("server-start", "server.properties")
+    assert ended.returncode == 1 and "Start it, or check zookeeper.connect." in ended.stderr
