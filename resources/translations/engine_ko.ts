@@ -1966,6 +1966,14 @@
       <translation>컨트롤러 {node_id}에서 쿼럼의 리더를 알지 못함</translation>
     </message>
     <message>
+      <source>{path} is not in Kafka's format, and its topic would be lost; mend or delete that znode</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the controllers wait for nodes {ids} to register</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>the controllers are in state {state}, not {awaited}</source>
       <translation>컨트롤러 상태가 {awaited} 대신 {state}임</translation>
     </message>
@@ -5417,12 +5425,12 @@
   <context>
     <name>kafkalab/engine/zk_broker/registration.py</name>
     <message>
-      <source>Timed out waiting for a connection to ZooKeeper at {address}</source>
-      <translation>{address}의 주키퍼에 연결하기를 기다리다 시간이 초과되었습니다</translation>
+      <source>Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect.</source>
+      <translation type="unfinished" />
     </message>
     <message>
-      <source>Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Check zookeeper.connect.</source>
-      <translation>브로커 {broker_id}에는 클러스터 {cluster_id}의 로그가 있지만 주키퍼는 이 클러스터를 알지 못합니다. zookeeper.connect를 확인하세요.</translation>
+      <source>Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Put ZooKeeper's folder back, or check zookeeper.connect.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect.</source>
