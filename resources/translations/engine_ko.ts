@@ -1967,11 +1967,11 @@
     </message>
     <message>
       <source>{path} is not in Kafka's format, and its topic would be lost; mend or delete that znode</source>
-      <translation type="unfinished" />
+      <translation>{path}이(가) 카프카 형식이 아니어서 그 토픽을 잃게 됩니다. 이 znode를 고치거나 삭제하세요</translation>
     </message>
     <message>
       <source>the controllers wait for nodes {ids} to register</source>
-      <translation type="unfinished" />
+      <translation>컨트롤러가 노드 {ids}의 등록을 기다리고 있습니다</translation>
     </message>
     <message>
       <source>the controllers are in state {state}, not {awaited}</source>
@@ -5426,11 +5426,11 @@
     <name>kafkalab/engine/zk_broker/registration.py</name>
     <message>
       <source>Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect.</source>
-      <translation type="unfinished" />
+      <translation>{address}의 주키퍼 연결을 기다리다 시간이 초과되었습니다. 주키퍼를 시작하거나 zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
       <source>Broker {broker_id} has logs of cluster {cluster_id}, of which ZooKeeper knows nothing. Put ZooKeeper's folder back, or check zookeeper.connect.</source>
-      <translation type="unfinished" />
+      <translation>브로커 {broker_id}에 클러스터 {cluster_id}의 로그가 있지만 주키퍼는 이 클러스터를 모릅니다. 주키퍼 폴더를 되돌려 놓거나 zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
       <source>The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect.</source>
