@@ -21,6 +21,7 @@ class FailoverStep(NamedTuple):
     took: str  # since the step before
     detail: str
     tone: Tone
+    brief: str = ""  # replaces a detail that does not fit
 
 
 def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[FailoverStep]]:
@@ -45,7 +46,8 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     steps = []
     for at, (title, event, detail) in enumerate(told):
         if event is not None:
-            steps.append(FailoverStep(title, event, "+" + format_ms(max(event.at_ms - last_ms, 0.0)), detail or "", Tone.TEXT))
+            brief = tr("{node} won").format(node=cluster.node_name(event.node_id)) if event is won else ""
+            steps.append(FailoverStep(title, event, "+" + format_ms(max(event.at_ms - last_ms, 0.0)), detail or "", Tone.TEXT, brief))
             last_ms = max(last_ms, event.at_ms)
         elif done and at < done[-1]:
             steps.append(FailoverStep(title, None, "", tr("not needed"), Tone.MUTED))

@@ -94,6 +94,13 @@ def test_the_panel_follows_a_migration_and_its_rollback_and_rewinds(staged: Stag
     assert judge.compare(Random(1)) > 0
 
 
+def test_a_rollback_marks_the_stage_that_it_undoes(staged: Staged) -> None:
+    staged.report("kkk", "m", DriverState.DUAL_WRITE, is_busy=True, step=MigrationStep.REVERT_BROKER, node_ids=(1,))
+    assert staged.glyphs == "✓✓✓✓◀○"
+    staged.report("zmm", "z", DriverState.HANDED_BACK, is_busy=True, step=MigrationStep.UNREGISTER_BROKER, node_ids=(1,))
+    assert staged.glyphs == "✓◀○○○○"
+
+
 def test_only_the_step_that_cannot_be_taken_back_asks_first(staged: Staged) -> None:
     staged.panel.next.click()
     wait_for(lambda: staged.host.asked == [("migrate_to_kraft", "end", True)], "the command")

@@ -5,19 +5,26 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
+from unittest.mock import Mock
 
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QRectF, Qt
+from PySide6.QtGui import QImage
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from kafkalab.ui.features.failover.step_boxes import draw_steps
+from kafkalab.ui.features.map.controller_hexagons import draw_hexagon
 from kafkalab.ui.features.zookeeper.view import ZooKeeperView
 from kafkalab.ui.main_window import MainWindow
+from kafkalab.ui.model.controller_steps import controller_steps
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.shell.context_menus import context_menu
 from kafkalab.ui.shell.facts import facts_of
 from kafkalab.ui.shell.palette_entries import palette_entries
 from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.theme.painter import Painter
+from kafkalab.ui.theme.tokens import LIGHT
 from tests.support.window.accessibility import obstacles
 from tests.support.window.pictures import map_of
 from tests.support.window.rewinding import RewindJudge, feed, hand_fed_window
@@ -111,6 +118,29 @@ def test_the_tree_opens_searches_and_follows_the_cluster(window: MainWindow, clu
     window.refresh()
     assert "/brokers/ids/2" not in paths() and [one.broker_id for one in view.sessions.rows] == [1, 3]
     assert not obstacles(window)
+
+
+def test_the_steps_of_a_failover_are_whole_beside_a_lesson(window: MainWindow, cluster: SampleZooKeeperCluster) -> None:
+    cluster.kill(1)
+    feed(window, cluster, 4_000)
+    model = window.context.cluster
+    image = QImage(740, 80, QImage.Format.Format_RGB32)
+    with painted_texts() as texts, Painter(image) as painter:
+        draw_steps(painter, QRectF(image.rect()), *controller_steps(model, model.now_ms), LIGHT)
+    assert {"Session expired", "of broker 1", "State pushed"} <= texts and not [text for text in texts if "…" in text]
+
+
+def test_a_controller_in_a_crowded_row_leaves_its_neighbours_role_alone(window: MainWindow) -> None:
+    feed(window, SampleCluster(topics=LOOK_TOPICS), 250)
+    window.refresh()
+    map_of(window).grab()
+    places = map_of(window).places
+    place, image = places.hexes[1], QImage(2_000, 400, QImage.Format.Format_RGB32)
+    image.fill(Qt.GlobalColor.red)
+    with Painter(image) as painter:
+        draw_hexagon(painter, place, window.context.cluster, LIGHT, Mock(size=places.size, hex_spacing=114))
+    x, y = round(place.centre.x()), round(place.centre.y() + place.radius + 12)
+    assert [image.pixelColor(x - away, y).name() for away in (60, 55)] == ["#ff0000", LIGHT.bg]
 
 
 @pytest.mark.thorough

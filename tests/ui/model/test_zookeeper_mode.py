@@ -51,7 +51,7 @@ def test_a_dead_controller_holds_its_znode_until_the_session_expires(model: Clus
     assert (model.health.text, model.controller_id, model.ensemble.holder_id) == ("No controller", -1, 1)
     assert model.notice.text.startswith("Broker 1 is down. Broker 1 holds /controller until its session expires. 1 partition has no leader")
     assert session_of(model, 1) == ("expires in 1.0 s", Tone.WARN)
-    assert controller_steps(model, model.now_ms)[1][0][2:] == ("+2,000 ms", "waiting", Tone.WARN)
+    assert controller_steps(model, model.now_ms)[1][0][2:5] == ("+2,000 ms", "waiting", Tone.WARN)
     assert why(model, Link.controller()) == ["broker 1 killed"]
     cluster.run(model, 1_500)
     assert model.controller_id == 2 and session_of(model, 1) == ("no session", Tone.ERROR)

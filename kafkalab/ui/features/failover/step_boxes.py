@@ -17,11 +17,11 @@ from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.fonts import mono_font, ui_font
 from kafkalab.ui.theme.formats import format_clock
 from kafkalab.ui.theme.tokens import Theme
-from kafkalab.ui.widgets.painting import CENTRE, RIGHT, draw_text, line_rect, pen, rounded, text_width
+from kafkalab.ui.widgets.painting import CENTRE, LEFT, RIGHT, draw_text, line_rect, pen, rounded, text_width
 from kafkalab.ui.widgets.regions import HitRegion, Shape
 
 STEPS_HEIGHT: Final = 80.0
-BOX_HEIGHT: Final = 46.0
+BOX_HEIGHT: Final = 50.0
 ARROW_WIDTH: Final = 20.0
 PADDING: Final = 9.0
 
@@ -35,6 +35,9 @@ def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[Failo
         return []
     draw_text(painter, line_rect(area.left(), area.top() + 10, area.width()), headline, ui_font(13, semibold=True), theme.text)
     pitch, regions = (area.width() + ARROW_WIDTH) / len(steps), []
+    # In narrow boxes the time has a line of its own.
+    is_narrow = any(text_width(one.title, strong) + text_width(one.took, figures) + 3 * PADDING > pitch - ARROW_WIDTH for one in steps)
+    title_y, detail_y, took_y = (11, 25, 39) if is_narrow else (16, 34, 16)
     for at, step in enumerate(steps):
         box = QRectF(round(area.left() + at * pitch), area.top() + 24, round(pitch - ARROW_WIDTH), BOX_HEIGHT)
         outline = pen(theme.warn if step.tone is Tone.WARN else theme.line, tokens.STROKE_CARD, () if step.event else (4.0, 3.0))
@@ -42,12 +45,10 @@ def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[Failo
         if at:
             draw_text(painter, QRectF(box.left() - ARROW_WIDTH, box.top(), ARROW_WIDTH, BOX_HEIGHT), "→", small, theme.muted, CENTRE)
         left, width, tone = box.left() + PADDING, box.width() - 2 * PADDING, theme.tone(step.tone)
-        # In a narrow box the time takes the place of the detail.
-        is_narrow = text_width(step.title, strong) + text_width(step.took, figures) + PADDING > width
-        draw_text(painter, line_rect(left, box.top() + 14, width), step.title, strong, tone)
-        draw_text(painter, line_rect(left, box.top() + (32 if is_narrow else 14), width), step.took, figures, tone, RIGHT)
-        room = width - text_width(step.took + " ", figures) * is_narrow
-        draw_text(painter, line_rect(left, box.top() + 32, room), step.detail, small, theme.muted)
+        detail = step.brief if step.brief and text_width(step.detail, small) > width else step.detail
+        draw_text(painter, line_rect(left, box.top() + title_y, width), step.title, strong, tone)
+        draw_text(painter, line_rect(left, box.top() + took_y, width), step.took, figures, tone, LEFT if is_narrow else RIGHT)
+        draw_text(painter, line_rect(left, box.top() + detail_y, width), detail, small, theme.muted)
         if step.event is not None:
             tip = partial(str, f"{step.title} · {step.detail}\n{format_clock(step.event.at_ms)} · {step.took}")
             action = NoticeAction(tr("Why?"), "why", Link.controller(), step.event)

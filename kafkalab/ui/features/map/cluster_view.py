@@ -263,7 +263,7 @@ class ClusterView(PaintedView):
             if hexagon.node.is_zookeeper:
                 draw_server(painter, hexagon, model, theme, places.hex_spacing)
             else:
-                draw_hexagon(painter, hexagon, model, theme, places.size[0])
+                draw_hexagon(painter, hexagon, model, theme, places)
             self.regions.add(hexagon_region(hexagon, model))
         for card in places.cards:
             draw_card(painter, card, self._chips, model.ensemble)
@@ -330,7 +330,7 @@ class ClusterView(PaintedView):
             shown, figures = self._figures[hexagon.node.node_id], hexagon_figures(hexagon, self.model)
             self._figures[hexagon.node.node_id] = figures
             if figures[1] != shown[1]:
-                draw_hexagon(painter, hexagon, self.model, self.theme, self.places.size[0])
+                draw_hexagon(painter, hexagon, self.model, self.theme, self.places, shown[1])
                 self.update()
             elif figures != shown:
                 redraw_high_watermark(painter, hexagon, self.model, self.theme)

@@ -47,9 +47,9 @@ def draw_quorum_lines(painter: QPainter, layout: StageLayout, leader_id: int, th
         painter.drawLine(QPointF(card_x, layout.bus_y), QPointF(card_x, first_row - 1))
 
 
-def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme, stage_width: float) -> None:
-    """One controller: its id and high watermark inside, its role below."""
-    node, centre, radius = place.node, place.centre, place.radius
+def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme: Theme, layout: StageLayout, former_role: str = "") -> None:
+    """One controller: its id and high watermark inside, its role below, in place of ``former_role``."""
+    node, centre, radius, stage_width = place.node, place.centre, place.radius, layout.size[0]
     member = model.quorum.members.get(node.node_id)
     is_leader = node.node_id == model.quorum.leader_id
     _draw_body(painter, place, model, theme)
@@ -60,8 +60,10 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
         _draw_high_watermark(painter, place, member, theme)
 
     below = QRectF(centre.x() - 95, centre.y() + radius + 2, 190, 20)
-    painter.fillRect(below, colour(theme.bg))
     small = ui_font(tokens.FONT_SECONDARY_PX)
+    # In a crowded row, as during a migration, the whole width would erase the end of the neighbour's role.
+    spare = max(below.width() - max(layout.hex_spacing, text_width(former_role, small) + 8), 0.0) / 2
+    painter.fillRect(below.adjusted(spare, 0, -spare, 0), colour(theme.bg))
     if node.is_down or node.state is NodeState.PAUSED or member is None:
         sign = NODE_SIGNS[node.state]
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)

@@ -88,17 +88,20 @@ class MigrationPanel(StageView):
         self.status.set_text(now.status)
         set_role(self.status, "accent" if level.is_busy else "warn" if level.obstacle else "muted")
         stages = now.stages
-        current = next((stage for stage in stages if not stage.is_done), None)
+        undone = now.undone_stage
+        current = next((stage for stage in stages if not stage.is_done), None) if undone is None else stages[undone]
         for row, stage in zip(self.rows, stages, strict=True):
-            _show_stage(row, stage, is_current=stage is current)
+            _show_stage(row, stage, is_current=stage is current, goes_back=undone is not None)
         self._context.registry.refresh()
 
 
-def _show_stage(row: tuple[QLabel, QLabel, QLabel, QLabel], stage: MigrationStage, *, is_current: bool) -> None:
+def _show_stage(row: tuple[QLabel, QLabel, QLabel, QLabel], stage: MigrationStage, *, is_current: bool, goes_back: bool) -> None:
     glyph, title, progress, sentence = row
     sign, tone, word = (
         ("✓", "ok", tr("done")) if stage.is_done else ("▶", "accent", tr("next")) if is_current else ("○", "muted", tr("later"))
     )
+    if is_current and goes_back:
+        sign, tone, word = "◀", "accent", tr("Roll back")
     glyph.setText(sign)
     glyph.setAccessibleName(word)
     set_role(glyph, tone)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.migration.steps import is_final, is_handing_back, next_move
@@ -13,6 +13,13 @@ from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.timeline.rows import dots
 from kafkalab.ui.model.timeline.voice import WindowVoice
+
+_STAGE_UNDONE_BY: Final = {
+    MigrationStep.REMOVE_CONTROLLERS: 0,
+    MigrationStep.UNREGISTER_BROKER: 1,
+    MigrationStep.HAND_BACK: 3,
+    MigrationStep.REVERT_BROKER: 4,
+}
 
 
 class MigrationStage(NamedTuple):
@@ -113,6 +120,12 @@ class MigrationOutline:
         """The brokers that run in these modes."""
         ids = [str(node_id) for node_id, mode in sorted(self._modes.brokers.items()) if mode in modes]
         return tr("Brokers in this mode: {ids}").format(ids=", ".join(ids) or "–")
+
+    @property
+    def undone_stage(self) -> int | None:
+        """The index of the stage that a rollback is undoing; None if no rollback runs."""
+        level = self.level
+        return _STAGE_UNDONE_BY.get(level.step) if level.is_busy and level.step is not None else None
 
     @property
     def stages(self) -> list[MigrationStage]:

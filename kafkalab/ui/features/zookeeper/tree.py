@@ -45,7 +45,7 @@ class ZnodeTree(RowTable):
         self.children_of: defaultdict[str, set[str]] = defaultdict(set)
         self.watches: dict[str, list[WatchFacts]] = {}
         columns: tuple[Column[ZnodeRow], ...] = (
-            Column(translatable("Znode"), lambda row: row.name, tone=self._tone, detail=lambda row: row.path),
+            Column(translatable("Znode"), lambda row: row.name, tone=self._tone, detail=lambda row: row.path, name=True),
             Column(
                 translatable("Owner"), self._owner, tip=translatable("An ephemeral znode is deleted when the session of its owner ends.")
             ),
@@ -56,7 +56,7 @@ class ZnodeTree(RowTable):
             Column(translatable("Value"), lambda row: self._znode(row).value or "", mono=True, tone=lambda _: Tone.MUTED, term=""),
         )
         self.rows: TableModel[ZnodeRow] = TableModel(columns, lambda row: row.path, lambda _: None)
-        super().__init__(self.rows, tr("Znodes"), role="panel", widths=(230, 84, 66, 72))
+        super().__init__(self.rows, tr("Znodes"), role="panel", widths=(204, 84, 66, 72))
         self.horizontalHeader().setStretchLastSection(True)
         self.clicked.connect(self._clicked)
 

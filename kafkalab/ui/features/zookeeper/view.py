@@ -70,7 +70,7 @@ class ZooKeeperView(StageView):
         right = splitter(
             Qt.Orientation.Vertical,
             (card(card_head(tr("Servers"), self.address), self._table(self.servers, tr("Servers"), (124, 140))), 4),
-            (card(card_head(tr("Sessions"), label()), self._table(self.sessions, tr("Sessions"), (84, 150, 60))), 4),
+            (card(card_head(tr("Sessions"), label()), self._table(self.sessions, tr("Sessions"), (84, 84, 60, 150))), 4),
             (card(card_head(tr("Znode"), self.path), scroll_area(details, tr("Znode"))), 5),
         )
         both = splitter(Qt.Orientation.Horizontal, (card(card_head(tr("Znodes"), head), self.tree), 3), (right, 2))
@@ -107,9 +107,9 @@ class ZooKeeperView(StageView):
 
         return (
             Column(translatable("Owner"), lambda one: tr("client") if one.broker_id < 0 else cluster.node_name(one.broker_id)),
-            Column(translatable("Session id"), lambda one: hexadecimal(one.session_id), mono=True, tone=lambda _: Tone.MUTED),
-            Column(translatable("Server"), server, mono=True),
             Column(translatable("Time left"), lambda one: sign(one).left, mono=True, tone=lambda one: sign(one).tone),
+            Column(translatable("Server"), server, mono=True),
+            Column(translatable("Session id"), lambda one: hexadecimal(one.session_id), mono=True, tone=lambda _: Tone.MUTED),
         )
 
     def filter_znodes(self, words: str) -> None:
