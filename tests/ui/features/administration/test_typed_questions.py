@@ -24,7 +24,7 @@ FAULTS = "kill stop restart pause resume power_loss fill_disk break_disk heal_di
 RULES = "add_rule break_client switch_rule remove_rule clear_rules release fail_held"
 KEEP_ALL_DATA = (
     "set_rack add_broker add_controller remove_controller create_topic add_partitions add_acl"
-    " reassign move_replicas propose_plan throttle_moves cancel_moves roll_log"
+    " reassign move_replicas propose_plan throttle_moves cancel_moves roll_log roll_back_migration"
 )
 
 

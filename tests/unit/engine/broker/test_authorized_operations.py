@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from functools import partial
 from random import Random
 from types import SimpleNamespace
 from typing import Any
@@ -10,6 +11,7 @@ from typing import Any
 import pytest
 
 from kafkalab.engine.broker.apis import describe_cluster, describe_topic_partitions, metadata
+from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol import codec
@@ -17,8 +19,14 @@ from kafkalab.engine.protocol.apis import ApiKey
 
 NOT_ASKED, TOPIC, CLUSTER = -2147483648, 3576, 8096
 SERVICES: Any = SimpleNamespace(
-    node_id=1, cluster_id="c", config=BrokerConfig({"auto.create.topics.enable": "false"}), image=MetadataImage(), rng=Random(1)
+    node_id=1,
+    cluster_id="c",
+    config=BrokerConfig({"auto.create.topics.enable": "false"}),
+    image=MetadataImage(),
+    rng=Random(1),
+    zookeeper=None,
 )
+SERVICES.controller_for_clients = partial(BrokerServices.controller_for_clients, SERVICES)
 
 
 def ask(handler: Any, key: ApiKey, version: int, body: dict[str, Any]) -> Any:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from functools import partial
 from random import Random
 from types import SimpleNamespace
 from typing import Any
@@ -12,6 +13,7 @@ import pytest
 from kafkalab.engine.broker import partition_lists
 from kafkalab.engine.broker.apis import metadata
 from kafkalab.engine.broker.response_errors import find_errors
+from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
@@ -29,8 +31,14 @@ from tests.unit.engine.broker import asking
 
 TOPIC_ID = uuid.UUID(int=9)
 SERVICES: Any = SimpleNamespace(
-    node_id=1, cluster_id="c", config=BrokerConfig({"auto.create.topics.enable": "false"}), image=MetadataImage(), rng=Random(1)
+    node_id=1,
+    cluster_id="c",
+    config=BrokerConfig({"auto.create.topics.enable": "false"}),
+    image=MetadataImage(),
+    rng=Random(1),
+    zookeeper=None,
 )
+SERVICES.controller_for_clients = partial(BrokerServices.controller_for_clients, SERVICES)
 
 
 def ask(version: int, *topics: dict[str, Any]) -> Any:

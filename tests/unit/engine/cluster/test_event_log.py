@@ -25,6 +25,7 @@ from kafkalab.engine.cluster.options import Isolation
 from kafkalab.engine.cluster.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
+from kafkalab.engine.telemetry.migration import DriverState, MigrationStep
 from kafkalab.engine.telemetry.rebalances import MemberStep
 from kafkalab.engine.telemetry.rules import AppliedRule, Rule
 from kafkalab.engine.telemetry.wording.voice import Voice
@@ -54,6 +55,8 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "Presence": "fenced",
         "Change": "added",
         "Outcome": "released",
+        "MigrationStep": MigrationStep.CONVERT_BROKER,
+        "DriverState": DriverState.DUAL_WRITE,
         "Rule": Rule(client=text, hold=True),
         "AppliedRule": AppliedRule(1, "hold", text),
         "ResourceKind": "group",
