@@ -86,12 +86,12 @@
       <translation>클라이언트</translation>
     </message>
     <message>
-      <source>Session id</source>
-      <translation>세션 ID</translation>
-    </message>
-    <message>
       <source>Time left</source>
       <translation>남은 시간</translation>
+    </message>
+    <message>
+      <source>Session id</source>
+      <translation>세션 ID</translation>
     </message>
     <message numerus="yes">
       <source>{n} watches</source>
