@@ -52,8 +52,8 @@
       <translation>주키퍼</translation>
     </message>
     <message>
-      <source>Next step</source>
-      <translation>다음 단계</translation>
+      <source>Migrate one step</source>
+      <translation>한 단계 마이그레이션</translation>
     </message>
     <message>
       <source>All steps…</source>
