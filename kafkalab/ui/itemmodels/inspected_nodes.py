@@ -177,7 +177,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
     )
     shown.facts = [
         Fact(tr("epoch"), format_count(quorum.epoch)),
-        Fact(tr("voters"), format_count(len(quorum.voters if model.attachment is None else model.controllers))),
+        Fact(tr("voters"), format_count(quorum.voter_count if model.attachment is None else len(model.controllers))),
     ]
     for one in quorum.voters:
         behind = _behind(quorum.lag_of(one.node_id))

@@ -166,6 +166,12 @@ class Quorum:
         """The members with a vote, by id."""
         return [member for _, member in sorted(self.members.items()) if not member.is_observer]
 
+    @property
+    def voter_count(self) -> int:
+        """With the voters that are down, and so are no members. The longest log has the newest set of voters."""
+        informed = max(self.voters, key=lambda one: one.log_end_offset, default=None)
+        return 0 if informed is None else len(informed.voters or self.voters)
+
 
 @dataclass(slots=True)
 class Replica:
