@@ -194,12 +194,12 @@ class Tracer:
         if event.step in ("read", "pushed"):
             self.trace(steps.won)
             self.tell(steps.read)
+        elif event.step == "won" and steps.vacant is not None:
+            self.trace(steps.vacant)
         elif event.step != "lost" and not self.trace(steps.ended) and steps.former is not None and steps.vacant is not None:
             self.missing(
                 steps.vacant.at_ms - 1, self.say.tr("No session has ended: a client or the controller itself deleted /controller.")
             )
-        if event.step == "won":
-            self.tell(steps.vacant)
 
     # --- partitions --------------------------------------------------------------------------------
 
