@@ -18,7 +18,7 @@ from windows.wine import Program
 TESTS: Final = ("tests/unit/engine/log", "tests/unit/engine/server")
 LEFT_OUT: Final = "tests/unit/engine/log/test_crash.py"
 """It opens thousands of logs, for which Wine needs minutes."""
-TOOLS: Final = frozenset({"hypothesis", "psutil", "pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist"})
+TOOLS: Final = frozenset({"hypothesis", "kazoo", "psutil", "pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist"})
 """Which of the packages for development these tests need."""
 PACKAGES: Final = wine.FOLDER / "test-packages"
 WITHOUT_GAPS: Final = """

@@ -98,9 +98,12 @@ class ZkAcceptedConnection(LinkedConnection):
 
     def hang_up(self, refusal: str) -> None:
         self._flush()
+        self.close()
+        if not (self.is_full or self._links.active):
+            # On Windows a write stays in the transport until a later turn. Closing in order sends it.
+            self._taken_bytes = self.sent_bytes
         if self.tap is not None:
             self.tap.closed(ClosingCause.REFUSED if refusal else ClosingCause.BROKER, refusal)
-        self.close()
 
     def set_reading(self, is_reading: bool) -> None:
         if is_reading is not self._is_reading and self.transport is not None and not self.transport.is_closing():
