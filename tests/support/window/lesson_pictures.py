@@ -82,6 +82,8 @@ class Learner:
 
     def press(self, action: str) -> None:
         """Click the panel's button of ``lesson.ACTION``."""
+        # The panel makes its buttons anew a turn after the view has changed.
+        QApplication.processEvents()
         buttons = self.lesson.guide.panel.findChildren(QAbstractButton, f"lesson.{action}")
         click(next((one for one in buttons if one.isVisible()), None))
 
