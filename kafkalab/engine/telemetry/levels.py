@@ -19,6 +19,7 @@ from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
+from kafkalab.engine.telemetry.streams import StreamsFacts
 
 LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
@@ -431,8 +432,9 @@ class GroupLevel(ByFields):
     leader_id: str
     members: tuple[GroupMemberLevel, ...]
     coordinator_epoch: int = -1  # leader epoch of the group's partition of __consumer_offsets; the later of two coordinators counts
-    group_type: str = "classic"  # or "consumer" (KIP-848), whose group epoch is in ``generation``
+    group_type: str = "classic"  # or "consumer" (KIP-848) or "streams" (KIP-1071), whose group epoch is in ``generation``
     assignment_epoch: int = -1  # the group epoch of the target assignment; -1 in classic groups
+    streams: StreamsFacts | None = None  # of a Streams application
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
