@@ -15,7 +15,7 @@ Layouts = Mapping[str, Sequence[str]]
 """The names of the fields of each class, in order."""
 
 _LEVELS: Final = {kind.__name__: kind for kind in get_args(Level)}
-_LEVEL_NAMES: Final = {"HeldKey": "HeldRequest"}
+_LEVEL_NAMES: Final = {"HeldKey": "HeldRequest", "JavaProgramKey": "JavaProgram"}
 """The level of any other ``ThingKey`` is ``ThingLevel``."""
 
 EVENTS: Final[Mapping[str, Any]] = {kind.__name__: kind for kind in WORDINGS}

@@ -13,6 +13,7 @@ from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationDriverLevel, MigrationKey, MigrationLevel
 from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
@@ -186,6 +187,7 @@ LevelKey = (
     | RefusalsKey
     | LedgerKey
     | LedgerEntriesKey
+    | JavaProgramKey
     | MigrationKey
     | MigrationDriverKey
     | zk.EnsembleKey
@@ -536,6 +538,7 @@ Level = (
     | RefusalsLevel
     | LedgerLevel
     | LedgerEntriesLevel
+    | JavaProgram
     | MigrationLevel
     | MigrationDriverLevel
     | zk.EnsembleLevel

@@ -34,6 +34,7 @@ class Part(StrEnum):
     LEDGER = "ledger"  # its counts or entries
     LEDGER_ENTRIES = "ledger_entries"
     MIGRATION = "migration"  # from ZooKeeper to KRaft
+    JAVA = "java"  # the workers and word counts that the host runs
     DROPPED = "dropped"  # the count of dropped events
 
 

@@ -30,6 +30,7 @@ from kafkalab.ui.model.faults import CLIENTS, Faults, party_name
 from kafkalab.ui.model.feed import LevelsByKind, by_kind, merge
 from kafkalab.ui.model.groups import Groups
 from kafkalab.ui.model.health import Health, blame_machine, judge, judge_zookeeper, voters_of
+from kafkalab.ui.model.java import JavaPrograms
 from kafkalab.ui.model.ledger import LedgerBook
 from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.migration import MigrationProgress
@@ -114,6 +115,7 @@ class ClusterModel:
 
         self._timeline = TimelineRows(WindowVoice(self.node_name))
         self.migration: Final = MigrationProgress(self._timeline)
+        self.java: Final = JavaPrograms(self._timeline)
         self._partition_narrator = PartitionNarrator(self._timeline, self.failover, self._partitions, self.node_name)
         self._node_narrator = NodeNarrator(self._timeline, self.failover, self.nodes, self._outages, self.node_name)
         self._group_narrator = GroupNarrator(self._timeline, self.node_name)
@@ -150,6 +152,7 @@ class ClusterModel:
             **HandshakeNarrator(self._timeline).event_writers,
             **EnsembleNarrator(self._timeline).event_writers,
             **self.migration.event_writers,
+            **self.java.event_writers,
             **fault_narrator.event_writers,
             FailureNoted: self._write_failure,
             ScenarioStepped: self._write_step,
@@ -443,6 +446,7 @@ class ClusterModel:
         self._apply_rules(kinds, change)
         self.ledger.apply_levels(kinds, change)
         self.migration.apply_levels(kinds, change)
+        self.java.apply_levels(kinds, change)
         for _, found in kinds.get("findings", ()):
             self.findings = () if found is None else found.findings
             change.parts.add(Part.FINDINGS)
