@@ -420,6 +420,7 @@ class GroupMemberLevel(ByFields):
     assignment: tuple[tuple[str, int], ...]  # (topic, partition); empty if unknown
     epoch: int = -1  # of a member of a consumer group (KIP-848)
     target: tuple[tuple[str, int], ...] | None = None  # what the member shall own; None in classic groups
+    worker_url: str = ""  # the REST address of a Connect worker
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -13,6 +13,9 @@ from typing import Final
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.ui.language import tr, translatable
 
+CONNECT: Final = "Connect"
+"""The key of the place that lists connectors."""
+
 
 class LinkKind(StrEnum):
     """What a link points at."""
@@ -62,6 +65,7 @@ class Link:
     node_id: int = -1
     connection_id: int = -1
     other_id: int = -1  # the other end of a network link; -1 there means clients
+    row: str = ""  # of a place: the name of a row under it
 
     @classmethod
     def cluster(cls) -> Link:
@@ -72,6 +76,11 @@ class Link:
     def place(cls, key: str) -> Link:
         """A page that lists things, such as all topics."""
         return cls(LinkKind.PLACE, name=key)
+
+    @classmethod
+    def connector(cls, name: str) -> Link:
+        """A connector of Kafka Connect. Only the running cluster knows whether it exists, so it is a row of a place."""
+        return cls(LinkKind.PLACE, name=CONNECT, row=name)
 
     @classmethod
     def node(cls, node_id: int) -> Link:

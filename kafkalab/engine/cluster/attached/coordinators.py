@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.cluster.attached.survey import BrokerSurvey
-from kafkalab.engine.coordinator.group.embedded import decode_assignment
+from kafkalab.engine.coordinator.group.embedded import CONNECT_PROTOCOL_TYPE, decode_assignment, worker_url
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import (
     GroupKey,
@@ -66,7 +66,9 @@ def _classic(group: DescribeGroupsResponse.Group, node_id: int) -> GroupLevel:
     members = []
     for one in group.members:
         assignment = decode_assignment(one.member_assignment) if group.protocol_type == _CONSUMER else None
-        members.append(_member(one, one.group_instance_id, () if assignment is None else _flat(assignment.partitions.items())))
+        partitions = () if assignment is None else _flat(assignment.partitions.items())
+        url = worker_url(one.member_metadata) if group.protocol_type == CONNECT_PROTOCOL_TYPE else ""
+        members.append(_member(one, one.group_instance_id, partitions, worker_url=url))
     return GroupLevel(
         coordinator_id=node_id,
         state=group.group_state,

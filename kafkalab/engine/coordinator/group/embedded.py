@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from typing import Final
 
 CONSUMER_PROTOCOL_TYPE: Final = "consumer"
+CONNECT_PROTOCOL_TYPE: Final = "connect"
+URL_LENGTH_MAX: Final = 300
 OWNED_PARTITIONS_FROM: Final = 1
 RACK_FROM: Final = 3
 """The first versions of subscriptions with these fields."""
@@ -53,6 +55,15 @@ def subscribed_topics(data: bytes) -> frozenset[str] | None:
     except (_Malformed, struct.error, UnicodeDecodeError):
         return None
     return frozenset(topics)
+
+
+def worker_url(data: bytes) -> str:
+    """The REST address in the metadata of a Connect worker, which follows the version; empty when the bytes have another format."""
+    try:
+        url, _ = _string(data, 2)
+    except (_Malformed, struct.error, UnicodeDecodeError):
+        return ""
+    return url if len(url) <= URL_LENGTH_MAX else ""
 
 
 def assigned_partitions(data: bytes) -> tuple[tuple[str, int], ...]:
