@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.common.errors import Errors
     from kafkalab.engine.ledger.statement import GroupLedger, LedgerCount, ProducerLedger, TopicLedger
     from kafkalab.engine.telemetry.findings import Finding
+    from kafkalab.engine.telemetry.java import JavaProgram
     from kafkalab.engine.telemetry.ledger import LedgerEntry
     from kafkalab.engine.telemetry.rules import HeldRequest, RuleState
 
@@ -40,6 +41,7 @@ __all__ = [
     "GroupSnapshot",
     "HeldRequest",
     "HostError",
+    "JavaProgram",
     "Lab",
     "LedgerCount",
     "LedgerEntry",
@@ -61,6 +63,7 @@ _MODULES = (
     "cluster.errors",
     "cluster.snapshot",
     "telemetry.findings",
+    "telemetry.java",
     "telemetry.ledger",
     "telemetry.rules",
     "ledger.statement",

@@ -143,6 +143,10 @@ class RestartableHost(ForwardedCommands):
         """The batch of a replica that covers an offset."""
         return self.running().read_batch(node_id, topic, partition, offset)
 
+    def java_log(self, program: str) -> list[str]:
+        """The last lines that a Java program has printed."""
+        return self.running().java_log(program)
+
     @property
     def bootstrap_servers(self) -> str:
         """The addresses of all brokers."""

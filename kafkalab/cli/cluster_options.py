@@ -26,7 +26,7 @@ _IN_ENVIRONMENT: Final[Mapping[str, Callable[[str], Any]]] = {
     "zookeeper": int,
     "zookeeper_port": int,
 }
-_OF_SETTINGS: Final = ("config", "config_file", "env_file", "topic")
+_OF_SETTINGS: Final = ("config", "config_file", "env_file", "topic", "download")
 """The options that are not fields of ``ClusterOptions`` as they are."""
 
 
@@ -74,6 +74,8 @@ def _declared(
     kafka_version: Annotated[
         str | None, typer.Option("--kafka-version", metavar="X.Y", help="Offer clients only the API versions of Kafka 2.8, 3.6, 3.x, …")
     ] = None,
+    connect: Annotated[bool, typer.Option("--connect", help="Also start a Kafka Connect worker, which needs Java.")] = False,
+    download: Annotated[bool, typer.Option("--download", help="With --connect: fetch missing jars without asking.")] = False,
 ) -> None:
     """Declares the options; only the signature is used."""
 
@@ -132,6 +134,11 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
             options = replace(options, zookeeper_port=DEFAULT_ZOOKEEPER_PORT)
         options.check()
         node_settings(options.config, options.brokers, on_zookeeper=bool(options.zookeeper))
+        if options.connect:
+            from kafkalab.engine.telemetry.java import JavaKind
+            from kafkalab.tools.java_programs import provide_jars
+
+            provide_jars(JavaKind.CONNECT, download=given["download"])
     except (ConfigError, HostError, ValueError) as e:
         typer.echo(f"kafkalab {command}: {e}", err=True)
         raise typer.Exit(EXIT_USAGE) from None

@@ -122,6 +122,8 @@ def _serve(host: ClusterHost, started_at: float, ends: queue.SimpleQueue[int | N
                 _print(f"LISTENER {name} {addresses}")
         ready_at = host.wait_until_ready(READY_TIMEOUT_S)
         bootstrap = ",".join(node.address for node in running if "broker" in node.roles)
+        for worker in host.java_programs.values():
+            _print(f"CONNECT {worker.name} {worker.url} pid={worker.pid}")
         _tell_security(host)
         _print(f"READY bootstrap={bootstrap} seconds={ready_at - started_at:.2f}")
         if orders:

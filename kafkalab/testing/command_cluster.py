@@ -10,8 +10,8 @@ from typing import Final
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.engine.cluster.processes.child_process import ChildProcess
+from kafkalab.engine.cluster.processes.process_tree import ProcessTree
 from kafkalab.testing.environment import BOOTSTRAP, variables_of
-from kafkalab.testing.process_tree import ProcessTree
 
 
 class CommandCluster:
@@ -20,7 +20,7 @@ class CommandCluster:
     def __init__(self, options: ClusterOptions) -> None:
         self.host: Final = ClusterHost(options, has_own_process=True)
         self._is_temporary = options.data_dir is None
-        self._reaper = ChildProcess("kafkalab.testing.reaper")
+        self._reaper = ChildProcess("kafkalab.engine.cluster.processes.reaper")
 
     def start(self) -> None:
         """Return when the cluster is ready. It captures requests.

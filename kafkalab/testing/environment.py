@@ -32,6 +32,8 @@ def variables_of(cluster: LocalCluster, templates: Mapping[str, str]) -> dict[st
     variables = cluster.client_environment()
     if cluster.zookeeper_connect:
         variables["KAFKA_ZOOKEEPER_CONNECT"] = cluster.zookeeper_connect
+    for worker in (one for one in cluster.java_programs.values() if one.url):
+        variables.setdefault("KAFKA_CONNECT_URL", worker.url)
     values = {"bootstrap": cluster.bootstrap_servers, "host": host, "port": port, "cluster_id": cluster.cluster_id, **variables}
     values |= {"zookeeper": cluster.zookeeper_connect} if cluster.zookeeper_connect else {}
     for name, template in templates.items():

@@ -9,9 +9,9 @@ from contextlib import closing, suppress
 from typing import Final
 
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.processes.process_tree import ProcessTree
 from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
 from kafkalab.testing.command_cluster import CommandCluster
-from kafkalab.testing.process_tree import ProcessTree
 from kafkalab.testing.report import finding_lines
 
 SIGNALS_BEFORE_KILL: Final = 3

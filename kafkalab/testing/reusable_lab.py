@@ -61,7 +61,7 @@ class ReusableLab(Lab):
 
     def reset(self) -> bool:
         """Return to the state after :meth:`prepare`. False if that is not possible, and the caller needs a new cluster."""
-        if self._closing.is_set() or self._options.zookeeper or self._has_faults():
+        if self._closing.is_set() or self._options.zookeeper or self._java is not None or self._has_faults():
             return False
         self.clear_rules()
         try:

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
+from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.tools import launch
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand, report_message
 from kafkalab.tools.frame.errors import ToolError, UsageError, did_you_mean
 from kafkalab.tools.frame.options import Option
+from kafkalab.tools.java_programs import JAR_OPTIONS, run_java
 
 CLASSES: Final[Mapping[str, str]] = {
     "AclCommand": "acls",
@@ -17,6 +19,8 @@ CLASSES: Final[Mapping[str, str]] = {
     "ClientMetricsCommand": "client-metrics",
     "ClusterTool": "cluster",
     "ConfigCommand": "configs",
+    "ConnectDistributed": "connect-distributed",
+    "ConnectStandalone": "connect-standalone",
     "ConsoleConsumer": "console-consumer",
     "ConsoleProducer": "console-producer",
     "ConsumerGroupCommand": "consumer-groups",
@@ -46,6 +50,7 @@ CLASSES: Final[Mapping[str, str]] = {
 }
 """Tools by the simple names of their classes, which have stayed while Kafka moved them from package to package."""
 _PACKAGES: Final = ("kafka.", "org.apache.kafka.", "org.apache.zookeeper.")
+_STREAMS_EXAMPLES: Final = "org.apache.kafka.streams.examples."
 _SUCCESSORS: Final = {
     "ConsumerOffsetChecker": "kafka-consumer-groups.sh --describe",
     "PreferredReplicaLeaderElectionCommand": "kafka-leader-election.sh --election-type preferred",
@@ -58,12 +63,16 @@ def _run_class(call: ToolCall) -> int:
     if not call.words:
         raise UsageError(f"USAGE: {call.program} [-daemon] [-name servicename] [-loggc] classname [opts]")
     class_name, *words = call.words
+    if class_name.startswith(_STREAMS_EXAMPLES):
+        return run_java(call, JavaKind.WORD_COUNT, class_name, lambda folder: words, ["run-class", *call.words])
     simple_name = class_name.rpartition(".")[2]
     tool = CLASSES.get(simple_name) if class_name.startswith(_PACKAGES) or class_name == simple_name else None
     if tool is None:
         raise ToolError(f"Error: Could not find or load main class {class_name}", hint=_why_not(simple_name))
-    if call.has("daemon") and not tool.endswith("server-start"):
-        raise UsageError("Only kafka.Kafka and QuorumPeerMain run with -daemon.")
+    if call.has("daemon") and not tool.endswith("server-start") and not tool.startswith("connect-"):
+        raise UsageError("Only servers, Connect workers and the Streams examples run with -daemon.")
+    if tool.startswith("connect-"):
+        words = [*(["--download"] if call.has("download") else []), *(f"--kafka-home={one}" for one in call.texts("kafka-home")), *words]
     if tool == "get-offsets":
         # Scripts that name this class were written before Kafka 3, when it had no script and this was its only spelling.
         words = [word.replace("--broker-list", "--bootstrap-server", 1) if word.startswith("--broker-list") else word for word in words]
@@ -74,12 +83,14 @@ def _why_not(simple_name: str) -> str:
     if simple_name in _SUCCESSORS:
         return f"Kafka has removed this tool. Use {_SUCCESSORS[simple_name]}."
     near = did_you_mean(simple_name, CLASSES) if simple_name not in CLASSES else None
-    return f"This is KafkaLab, which runs no Java: it knows only the classes of its own tools. {near or 'kafkalab --help lists the tools.'}"
+    known = "This is KafkaLab, which knows only the classes of its own tools, of Connect's workers and of the Streams examples."
+    return f"{known} {near or 'kafkalab --help lists the tools.'}"
 
 
 COMMAND: Final = ToolCommand(
     [
-        Option("daemon", "With kafka.Kafka: run in the background; also -daemon."),
+        Option("daemon", "With a server, a worker or an example: run in the background; also -daemon."),
+        *JAR_OPTIONS,
         Option("name", "Accepted, without effect.", "NAME"),
         Option("loggc", "Accepted, without effect."),
     ],

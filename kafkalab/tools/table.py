@@ -16,6 +16,8 @@ TOOLS: Final[Mapping[str, str]] = {
     "client-metrics": "Manage subscriptions to the metrics of clients.",
     "cluster": "Show the cluster's id and endpoints; unregister a broker.",
     "configs": "Show and change settings, quotas and SCRAM credentials.",
+    "connect-distributed": "Start a worker of Apache's Kafka Connect; needs Java.",
+    "connect-standalone": "Run connectors in one process of Apache's Kafka Connect; needs Java.",
     "console-consumer": "Print the records of topics.",
     "console-producer": "Write lines of standard input to a topic.",
     "consumer-groups": "List, describe and delete consumer groups; reset their offsets.",
@@ -32,7 +34,7 @@ TOOLS: Final[Mapping[str, str]] = {
     "metadata-quorum": "Describe the controller quorum; add and remove voters.",
     "producer-perf-test": "Measure how fast a producer writes.",
     "reassign-partitions": "Move replicas between brokers and log directories.",
-    "run-class": "Run one of these tools by the name of its Java class.",
+    "run-class": "Run one of these tools, or a Streams example, by the name of its Java class.",
     "server-start": "Start one node on the directories of its server.properties.",
     "server-stop": "Stop nodes that server-start has started.",
     "share-groups": "List, describe and delete share groups; reset their offsets.",
@@ -57,10 +59,12 @@ def load(name: str) -> ToolCommand:
 
 def script_of(name: str) -> str:
     """The name of a tool's script in Kafka's ``bin`` folder, without its ending."""
-    return name if name.startswith("zookeeper-") else f"kafka-{name}"
+    return name if name.startswith(("connect-", "zookeeper-")) else f"kafka-{name}"
 
 
 def tool_of_program(path: str) -> str | None:
     """The tool that a program's path names, such as ``bin/kafka-topics.sh`` or ``Scripts\\kafka-topics.exe``."""
-    match = re.search(r"(?:^|[/\\])(?:kafka-(?!zookeeper-)|(?=zookeeper-))([a-z2-]+)(?:\.sh|\.bat)?(?:\.exe)?$", path.lower())
+    match = re.search(
+        r"(?:^|[/\\])(?:kafka-(?!connect-|zookeeper-)|(?=connect-|zookeeper-))([a-z2-]+)(?:\.sh|\.bat)?(?:\.exe)?$", path.lower()
+    )
     return match[1] if match and match[1] in TOOLS else None

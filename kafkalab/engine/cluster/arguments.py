@@ -18,3 +18,8 @@ def check_types(refusal: type[HostError], kind: type | UnionType, /, **arguments
         if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):
             names = (one.__name__.replace("NoneType", "None") for one in getattr(kind, "__args__", [kind]))
             raise refusal(_EXPECTED.format(name=name, kind=" | ".join(names), value=repr(value)[:SHOWN_MAX]))
+
+
+def setting_text(value: object) -> str:
+    """A setting as Kafka writes it. Scripts may pass values such as ``True`` or ``9000``."""
+    return str(value).lower() if isinstance(value, bool) else str(value)

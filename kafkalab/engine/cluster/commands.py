@@ -15,6 +15,7 @@ from functools import wraps
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.cluster.acl_commands import AclCommands
+from kafkalab.engine.cluster.arguments import setting_text as setting_text
 from kafkalab.engine.cluster.command import (
     BY_YOU,
     FAULTS,
@@ -31,6 +32,7 @@ from kafkalab.engine.cluster.command import (
     commands_of,
 )
 from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.java_commands import JavaCommands
 from kafkalab.engine.cluster.log_commands import LogCommands
 from kafkalab.engine.cluster.migration_commands import MigrationCommands
 from kafkalab.engine.cluster.rule_commands import RuleCommands
@@ -246,7 +248,7 @@ class ClientCommands(WireCommands, AclCommands):
             )
 
 
-class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationCommands):
+class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationCommands, JavaCommands):
     """Each command returns when it is done, and may be called from any thread.
 
     A command that fails raises :class:`HostError`, whose message says why.
@@ -507,11 +509,6 @@ def parse_order(line: str) -> Call:
     if verb not in by_verb:
         raise ValueError(translatable("There is no order {verb!r}; there are {verbs}.").format(verb=verb, verbs=", ".join(by_verb)))
     return by_verb[verb].read(words)
-
-
-def setting_text(value: object) -> str:
-    """A setting as Kafka writes it. Scripts may pass values such as ``True`` or ``9000``."""
-    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def _is_led(levels: Mapping[LevelKey, Any], topic: str, partition: int) -> bool:

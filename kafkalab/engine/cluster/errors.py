@@ -16,6 +16,14 @@ class RuleRefused(HostError, ValueError):
     """A rule, or a command for a held request, is not valid. The message has the nearest valid choice."""
 
 
+class JavaMissing(HostError):
+    """This machine has no Java that can run Connect or Streams."""
+
+
+class JarsMissing(HostError):
+    """Jars must be fetched, and the user has not allowed that yet."""
+
+
 class PortInUse(HostError):
     """Another program uses a port that a broker should listen on."""
 

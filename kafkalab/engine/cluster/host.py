@@ -90,6 +90,7 @@ from kafkalab.engine.telemetry.zookeeper import EnsembleKey, ZkBrokerKey, ZnodeK
 from kafkalab.engine.why.history import EventHistory
 
 if TYPE_CHECKING:
+    from kafkalab.engine.cluster.java.supervisor import JavaSurroundings
     from kafkalab.engine.cluster.secure.setup import SecuritySetup
 
 _log = logging.getLogger(__name__)
@@ -157,6 +158,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         self._users_to_make: Mapping[str, str] = {}
         self._topics_to_make = options.topics
         self._closing = threading.Event()
+        self._is_worker_due = options.connect
         self._closed = False
         self._admin = AdminClient(self._reachable_brokers, self._closing)
         self._removing = threading.Lock()
@@ -272,7 +274,7 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             record = Record(offset=0, timestamp=int(time.time() * 1000), key=None, value=b"ready", headers=())
             with self._admin.task(translatable("Writing to topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
                 write_first(client, READY_TOPIC, build_batch([record]))
-            return time.monotonic()
+            ready_at = time.monotonic()
         finally:
             try:
                 with self._admin.task(
@@ -283,6 +285,10 @@ class LocalCluster(RecordedCommands, LedgerAccess):
                 # Another caller of this method has deleted it.
                 if e.error is not Errors.UNKNOWN_TOPIC_OR_PARTITION:
                     raise
+        if self._is_worker_due:
+            self._is_worker_due = False
+            self._start_first_worker(waits=not self._has_window)
+        return ready_at
 
     def wait_until_healthy(self, timeout: float = READY_TIMEOUT_S) -> None:
         """Wait until all nodes run, all brokers are in service, and all partitions are led and fully in sync.
@@ -306,6 +312,8 @@ class LocalCluster(RecordedCommands, LedgerAccess):
             # Before the nodes stop, so that the recording's last moment shows the cluster as its users left it.
             self.flush_telemetry()
             self._recorder.close()
+        if self._java is not None:
+            self._java.close(in_order=not self.are_brokers_down)
         self._supervisor.stop_all()
         self._ledger.stop()
         self._event_log.close()
@@ -320,6 +328,8 @@ class LocalCluster(RecordedCommands, LedgerAccess):
 
     def kill_all(self) -> None:
         """Kill every node at once, as a power cut does to a machine."""
+        if self._java is not None:
+            self._java.kill_all()
         for node_id in self.node_ids:
             if not self._supervisor.is_down(node_id):
                 self.kill(node_id)
@@ -409,6 +419,23 @@ class LocalCluster(RecordedCommands, LedgerAccess):
     def read_batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
         """The bytes of the batch that covers an offset in one replica's own log, with its file, position and index entry."""
         return self._logs.batch(node_id, topic, partition, offset)
+
+    def _java_surroundings(self) -> JavaSurroundings:
+        from kafkalab.engine.cluster.java.supervisor import JavaSurroundings
+
+        # A window has no working directory that its user knows.
+        temporary = None if self._options.data_dir else self.data_dir / "connect-files"
+        return JavaSurroundings(
+            hub=self.hub,
+            closing=self._closing,
+            access=self._own_access,
+            replicas=lambda: max(1, min(3, sum(not self._supervisor.is_down(node_id) for node_id in self.broker_ids))),
+            files=temporary if self._has_window else Path.cwd(),
+            has_usual_ports=bool(self._options.port),
+        )
+
+    def _own_access(self) -> ClusterAccess:
+        return ClusterAccess(self.bootstrap_servers) if self._security is None else self._security.access(self._own_bootstrap_servers)
 
     # --- brokers -----------------------------------------------------------------------------------------
 
@@ -789,7 +816,7 @@ class ClusterHost(LocalCluster):
     @property
     def access(self) -> ClusterAccess:
         """How KafkaLab's own clients connect, and which files the user's need."""
-        return ClusterAccess(self.bootstrap_servers) if self._security is None else self._security.access(self._own_bootstrap_servers)
+        return self._own_access()
 
     def wait_until_all_gone(self, timeout: float | None = None) -> bool:
         """Wait until no node is alive; False after the timeout."""

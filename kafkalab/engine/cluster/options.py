@@ -73,6 +73,8 @@ class ClusterOptions:
     """How many ZooKeeper servers hold the metadata; 0 is KRaft. With an ensemble, ``controllers`` are those that a migration adds."""
     zookeeper_port: int = 0
     """The client port of the first ZooKeeper server; the others follow it. 0 takes the ports of the last run, or free ones."""
+    connect: bool = False
+    """A Connect worker is started once the cluster is ready. Its jars must be there."""
 
     @property
     def ensemble(self) -> EnsembleOptions:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import http.client
 import json
-import os
 import re
 import ssl
 import threading
@@ -18,6 +17,7 @@ from typing import Any, Final
 from urllib.parse import quote, unquote, urlsplit
 
 from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.tls.system_trust import system_context
 from kafkalab.records.formats.base import FormatError, FormatKind, RegistryAddress
 from kafkalab.records.formats.languages import language_of
 from kafkalab.records.formats.schema import SCHEMA_BYTES_MAX, Schema, brief
@@ -220,7 +220,7 @@ class SchemaRegistry:
             headers["Authorization"] = "Basic " + base64.b64encode(f"{address.user}:{address.password}".encode()).decode()
         connection: http.client.HTTPConnection
         if parts.scheme == "https":
-            connection = http.client.HTTPSConnection(parts.netloc, timeout=self._timeout_s, context=_tls_context())
+            connection = http.client.HTTPSConnection(parts.netloc, timeout=self._timeout_s, context=system_context())
         else:
             connection = http.client.HTTPConnection(parts.netloc, timeout=self._timeout_s)
         with closing(connection):
@@ -249,15 +249,6 @@ def _quoted(part: str) -> str:
 def _context(subject: str) -> str:
     found = _CONTEXT.match(subject)
     return found[0] if found else ""
-
-
-def _tls_context() -> ssl.SSLContext:
-    """Trusts what the system trusts. A bundled Python's OpenSSL looks for authorities where the machine that built it had them."""
-    if os.path.isfile(authorities := os.environ.get("SSL_CERT_FILE", "")):
-        return ssl.create_default_context(cafile=authorities)
-    import truststore
-
-    return truststore.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 @lru_cache(maxsize=8)

@@ -13,6 +13,7 @@ from kafkalab.engine.capture.history import RequestHistory
 from kafkalab.engine.capture.row import Row
 from kafkalab.engine.cluster.host import ClusterHost
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.cluster.processes.process_tree import ProcessTree
 from kafkalab.engine.faults.subjects import SUBJECTS_NAMED_MAX
 from kafkalab.testing.audit.counts import counts_of
 from kafkalab.testing.audit.faults import Fault, Steps
@@ -21,7 +22,6 @@ from kafkalab.testing.audit.output import OutputTail
 from kafkalab.testing.audit.progress import WORK_OF, Progress, Work, subjects_of
 from kafkalab.testing.audit.verdicts import Run, Strike
 from kafkalab.testing.command_cluster import CommandCluster
-from kafkalab.testing.process_tree import ProcessTree
 
 POLL_S: Final = 0.05
 SETTLE_MS: Final = 2_000

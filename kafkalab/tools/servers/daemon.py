@@ -27,8 +27,8 @@ def output_file(node_id: int, stem: str = "kafkaServer") -> Path:
     return Path(folder or platformdirs.user_log_dir("kafkalab", appauthor=False), name)
 
 
-def start_daemon(words: Sequence[str], output: Path, started: str) -> None:
-    """Run ``kafkalab`` with these words, and return when it has appended a line that begins with ``started``.
+def start_daemon(words: Sequence[str], output: Path, started: str, what: str = "node") -> str:
+    """Run ``kafkalab`` with these words, wait until it has appended a line that begins with ``started``, and return that.
 
     :raises ToolError: when the process ends before that; the message has its last line.
     """
@@ -53,7 +53,8 @@ def start_daemon(words: Sequence[str], output: Path, started: str) -> None:
             written.seek(position)
             lines = written.read().decode(errors="replace").splitlines()
         if has_ended:
-            raise ToolError(f"The node did not start. {''.join(lines[-1:])}", hint=f"Its output is in {output}.")
-        if any(line.startswith(started) for line in lines):
-            return
+            raise ToolError(f"The {what} did not start. {''.join(lines[-1:])}", hint=f"Its output is in {output}.")
+        for line in lines:
+            if line.startswith(started):
+                return line
         time.sleep(POLL_S)

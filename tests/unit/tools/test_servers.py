@@ -230,8 +230,7 @@ def test_get_offset_shell_takes_its_old_option(ports: Iterator[int]) -> None:
 @pytest.mark.parametrize(
     ("name", "hint"),
     [
-        ("org.apache.kafka.streams.examples.wordcount.WordCountDemo", "runs no Java"),
-        ("com.example.TopicCommand", "runs no Java"),
+        ("com.example.TopicCommand", "knows only the classes"),
         ("kafka.tools.DumpLogSegment", "Did you mean DumpLogSegments?"),
         ("kafka.tools.ConsumerOffsetChecker", "kafka-consumer-groups.sh --describe"),
     ],

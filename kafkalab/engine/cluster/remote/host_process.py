@@ -24,7 +24,7 @@ TELEMETRY_INTERVAL_S: Final = 0.025
 """The window reads telemetry thirty times a second."""
 
 CAPTURE_CALLS: Final = ("capture", "clear_requests", "clear_findings", "flush_telemetry", "read_requests", "ledger", "clear_ledger")
-LOG_CALLS: Final = ("read_cells", "read_batch")
+LOG_CALLS: Final = ("read_cells", "read_batch", "java_log")
 HOST_CALLS: Final = frozenset(
     {
         *CAPTURE_CALLS,

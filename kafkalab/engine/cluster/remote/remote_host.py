@@ -26,6 +26,7 @@ from kafkalab.engine.common.endpoints import ListenerReach
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.events import Event, NodeCrashed, NodeKilled, NodeStarted, NodeStopped
 from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
 from kafkalab.engine.telemetry.levels import (
     ClockKey,
     ConnectionKey,
@@ -71,6 +72,7 @@ _OF_ONE_LIFE: Final = (
     | OfZooKeeperNode
     | MigrationDriverKey
     | MigrationKey
+    | JavaProgramKey
 )
 KILL_WAIT_S: Final = 5.0
 """A process that has not killed its nodes in this time is killed itself."""
@@ -258,6 +260,16 @@ class RemoteClusterHost(ForwardedCommands):
         """The batch that covers an offset in one replica's own log."""
         piece: LogPiece = self._ask("read_batch", node_id, topic, partition, offset)
         return piece
+
+    @property
+    def java_programs(self) -> dict[str, JavaProgram]:
+        """The workers and instances of the word count by name."""
+        return {level.name: level for level in self.hub.levels().values() if isinstance(level, JavaProgram)}
+
+    def java_log(self, program: str) -> list[str]:
+        """The last lines that a Java program has printed."""
+        lines: list[str] = self._ask("java_log", program)
+        return lines
 
     # --- captured requests, which stay in the child until they are read --------------------------------
 

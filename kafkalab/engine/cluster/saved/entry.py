@@ -21,8 +21,8 @@ _ENTRY_TYPES: Final = {
     "opened_ms": int,
     "noted_digest": str,
 }
-_FOR_ONE_START: Final = ("cluster_id", "topics")
-"""Saved, they would give a copy the original's id, and bring deleted topics back."""
+_FOR_ONE_START: Final = ("cluster_id", "topics", "connect")
+"""Saved, they would give a copy the original's id, bring deleted topics back, and make each start need Java."""
 _OPTION_TYPES: Final = {
     **{one.name: type(one.default) for one in fields(ClusterOptions) if one.name not in _FOR_ONE_START},
     "port": (int, NoneType),

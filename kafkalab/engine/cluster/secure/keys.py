@@ -17,6 +17,7 @@ from kafkalab.engine.client.login import AUTHORITY_FILE, JKS_FILE, MECHANISM, PK
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.secure.folder import AUTHORITY_KEY_FILE, make_private_folder, write_file
 from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.properties import properties_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.security.jaas import LoginModule
 from kafkalab.engine.tls.authority import Authority
@@ -126,9 +127,7 @@ def librdkafka_settings(login: Login, protocol: str, password: str) -> dict[str,
 
 def write_client_files(login: Login, protocol: str, password: str = "") -> None:
     """Write a user's settings. They have absolute paths, so each start writes them again."""
-    # Java reads properties as ISO-8859-1, and other characters as escapes of UTF-16.
-    java = re.sub(r"[^\n -~]|\\", _escaped, _lines(java_settings(login, protocol, password)))
-    write_file(login.properties_file, java.encode())
+    write_file(login.properties_file, properties_text(java_settings(login, protocol, password)).encode())
     settings = librdkafka_settings(login, protocol, password)
     if protocol == "SASL_SSL":
         # kcat often comes with an old librdkafka, such as Debian's 2.0.2, whose SCRAM nonce Kafka 4 refuses.
@@ -138,7 +137,3 @@ def write_client_files(login: Login, protocol: str, password: str = "") -> None:
 
 def _lines(settings: Mapping[str, str]) -> str:
     return "".join(f"{key}={value}\n" for key, value in settings.items())
-
-
-def _escaped(character: re.Match[str]) -> str:
-    return "".join(f"\\u{unit}" for unit in character[0].encode("utf-16-be", "surrogatepass").hex(" ", 2).split())

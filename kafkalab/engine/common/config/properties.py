@@ -10,7 +10,7 @@ from __future__ import annotations
 import codecs
 import io
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -56,6 +56,16 @@ def parse_properties(text: str, source: str = "server.properties") -> dict[str, 
     :raises ConfigError: on a line that cannot be parsed; the message names the line.
     """
     return {key: value for key, value, _ in _properties(io.StringIO(text, newline=None), source)}
+
+
+def properties_text(settings: Mapping[str, str]) -> str:
+    """Settings as the text of a properties file. Java reads those as ISO-8859-1, and other characters as escapes of UTF-16."""
+
+    def escaped(character: re.Match[str]) -> str:
+        return "".join(f"\\u{unit}" for unit in character[0].encode("utf-16-be", "surrogatepass").hex(" ", 2).split())
+
+    in_key, in_value = re.compile(r"[^!-~]|[\\=:#!]"), re.compile(r"[^ -~]|\\|^ ")
+    return "".join(f"{in_key.sub(escaped, key)}={in_value.sub(escaped, value)}\n" for key, value in settings.items())
 
 
 def read_properties(path: Path) -> Iterator[Property]:

@@ -16,21 +16,26 @@ class ProcessTree:
 
     :param output: a file descriptor for the output and the errors of a command that runs in the background, without input.
         None gives it the standard streams of this process.
+    :param folder: its working directory, if that is not the one of this process.
     :raises OSError: when it cannot be started.
     """
 
-    def __init__(self, command: Sequence[str], environment: Mapping[str, str], output: int | None = None) -> None:
+    def __init__(
+        self, command: Sequence[str], environment: Mapping[str, str], output: int | None = None, folder: str | None = None
+    ) -> None:
         # Only the terminal's foreground group can read from it, and gets Ctrl+C and Ctrl+Z.
         self._shares_terminal = (output is None or sys.platform == "win32") and _is_in_foreground()
         self._process = subprocess.Popen(
             # Windows itself would not find mvn.cmd or gradlew.bat.
             [shutil.which(command[0]) or command[0], *command[1:]],
             env=environment,
+            cwd=folder or None,
             stdin=None if output is None else subprocess.DEVNULL,
             stdout=output,
             stderr=output,
             process_group=None if self._shares_terminal else 0,
         )
+        self.pid = self._process.pid
         self.target = self._process.pid if self._shares_terminal else -self._process.pid
         """For :func:`os.kill`: the process, or its group if it has one of its own."""
         self._job = _join_job(self._process.pid)

@@ -1,4 +1,4 @@
-"""The process that cleans up when ``kafkalab exec`` or ``audit`` is killed: it ends the command and deletes the cluster's temporary folder.
+"""The process that cleans up when its parent is killed: it ends a command or a JVM, and deletes a temporary folder.
 
 After a normal end, the parent has done both itself, and kills this process.
 """
@@ -26,7 +26,7 @@ def main() -> None:
     while (frame := read_frame(sys.stdin.buffer)) is not None:
         left |= frame[1].named
     # On Windows the command is in a job, which ends with the parent.
-    if sys.platform != "win32" and "target" in left:
+    if sys.platform != "win32" and left.get("target") is not None:
         with suppress(OSError):
             os.kill(left["target"], signal.SIGKILL)
     if "folder" in left:

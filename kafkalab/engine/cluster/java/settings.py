@@ -1,0 +1,52 @@
+"""What KafkaLab sets for a worker and for the word count. The user's settings win over these."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+import platformdirs
+
+from kafkalab.engine.telemetry.java import JavaKind
+
+MAIN_CLASSES: Final = {
+    JavaKind.CONNECT: "org.apache.kafka.connect.cli.ConnectDistributed",
+    JavaKind.WORD_COUNT: "org.apache.kafka.streams.examples.wordcount.WordCountDemo",
+}
+REST_PORT: Final = 8083
+WORKERS_GROUP: Final = "connect-cluster"
+WORD_COUNT_ID: Final = "streams-wordcount"
+_STORES: Final = {"config": "configs", "offset": "offsets", "status": "status"}
+
+
+def connect_folder(name: str) -> Path:
+    """A folder of the user's, which all clusters share: ``plugins`` or ``files``."""
+    return Path(platformdirs.user_data_dir("kafkalab", appauthor=False), "connect", name)
+
+
+def worker_settings(group: str, plugins: Path, replicas: int, security: Mapping[str, str]) -> dict[str, str]:
+    """:raises OSError: when the folder of plug-ins cannot be read."""
+    # Two groups of workers must not share their topics.
+    stem = "connect" if group == WORKERS_GROUP else group
+    return {
+        "group.id": group,
+        **{f"{store}.storage.topic": f"{stem}-{name}" for store, name in _STORES.items()},
+        **{f"{store}.storage.replication.factor": str(replicas) for store in _STORES},
+        "offset.storage.partitions": "5",
+        **{f"{part}.converter": "org.apache.kafka.connect.json.JsonConverter" for part in ("key", "value")},
+        **{f"{part}.converter.schemas.enable": "false" for part in ("key", "value")},
+        "plugin.path": str(plugins),
+        # The scan for plug-ins without a manifest takes seconds.
+        "plugin.discovery": "hybrid_warn" if any(plugins.iterdir()) else "service_load",
+        # With Kafka's minute and five minutes, the user would see neither offsets nor the tasks of a dead worker move.
+        "offset.flush.interval.ms": "1000",
+        "scheduled.rebalance.max.delay.ms": "10000",
+        **{prefix + key: value for prefix in ("", "producer.", "consumer.", "admin.") for key, value in security.items()},
+    }
+
+
+def word_count_settings(protocol: str, state: Path, security: Mapping[str, str]) -> dict[str, str]:
+    """:param protocol: ``classic`` or ``streams``, in which the broker decides the session's time-out."""
+    session = {"session.timeout.ms": "10000"} if protocol.lower() == "classic" else {}
+    return {"group.protocol": protocol, "state.dir": str(state), "commit.interval.ms": "1000", **session, **security}

@@ -1,0 +1,219 @@
+"""The Java programs of one cluster."""
+
+from __future__ import annotations
+
+import re
+import threading
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from itertools import chain, count
+from pathlib import Path
+from random import SystemRandom
+from typing import Final
+
+from kafkalab.engine.client.security import ClusterAccess
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.cluster.java import settings
+from kafkalab.engine.cluster.java.jars import class_path, missing_jars
+from kafkalab.engine.cluster.java.rest import put_connector
+from kafkalab.engine.cluster.java.runtime import JavaRuntime, find_java
+from kafkalab.engine.cluster.java.supervised import LOOK_INTERVAL_S, SupervisedProgram
+from kafkalab.engine.cluster.plan.ports import PORT_MAX, free_ports, is_port_free
+from kafkalab.engine.common.config import read_properties
+from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.hub import TelemetryHub
+from kafkalab.engine.telemetry.java import JavaKind, JavaProgram, JavaProgramKey, JavaState, JavaStateChanged
+
+JAVA_PROGRAMS_MAX: Final = 16
+"""Each takes about 150 MB."""
+CLOSE_GRACE_S: Final = 8.0
+"""Less than the time that the cluster's process gets to end."""
+_NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JavaSurroundings:
+    """What the programs need to know of their cluster."""
+
+    hub: TelemetryHub
+    closing: threading.Event
+    access: Callable[[], ClusterAccess]
+    replicas: Callable[[], int]
+    files: Path | None
+    """The working directory of workers; None is the user's folder for that."""
+    has_usual_ports: bool
+    """Whether workers begin at Connect's usual port, as the brokers do at theirs."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JavaRecipe:
+    """What a program is started with, each time."""
+
+    kind: JavaKind
+    java: JavaRuntime
+    jars: list[Path]
+    config: Mapping[str, str]
+
+
+class JavaSupervisor:
+    """All methods may be called from any thread, and raise :class:`HostError`."""
+
+    def __init__(self, cluster: JavaSurroundings) -> None:
+        self._cluster = cluster
+        self._programs: dict[str, SupervisedProgram] = {}
+        self._recipes: dict[str, JavaRecipe] = {}
+        self._lock = threading.RLock()
+
+    @property
+    def programs(self) -> dict[str, JavaProgram]:
+        """By name, in the order in which they were added."""
+        return {name: one.now for name, one in self._programs.copy().items()}
+
+    def named(self, name: str) -> SupervisedProgram:
+        """A program that was added and not removed."""
+        if (program := self._programs.get(name)) is None:
+            text = translatable("There is no Java program {program}. The cluster has: {names}.")
+            raise HostError(text.format(program=name, names=", ".join(self.programs) or translatable("none")))
+        return program
+
+    def prepare(self, kind: JavaKind, config: Mapping[str, str], kafka_home: str | None, *, download: bool) -> JavaRecipe:
+        """Find Java and the jars. Without Java nothing is fetched."""
+        java = find_java()
+        if download and (missing := missing_jars(kind, kafka_home)):
+            from kafkalab.engine.cluster.java.download import fetch_jars
+
+            fetch_jars(missing, lambda done, total: self._check_open())
+        return JavaRecipe(kind=kind, java=java, jars=class_path(kind, kafka_home), config=config)
+
+    def add(self, recipe: JavaRecipe, name: str | None, timeout: float, port: int | None = None, plugins: str | None = None) -> str:
+        """Add a program, launch it, and return its name."""
+        with self._lock:
+            self._check_open()
+            name = self._checked_name(recipe.kind, name)
+            try:
+                program = SupervisedProgram(self._described(recipe, name, port, plugins), self._report)
+            except OSError as e:
+                raise _not_started(name, e) from e
+            self._programs[name], self._recipes[name] = program, recipe
+            try:
+                self.launch(name, timeout)
+            except HostError:
+                self.remove(name, 0)
+                raise
+        return name
+
+    def launch(self, name: str, timeout: float) -> None:
+        """Start a program's process, unless it has one."""
+        with self._lock:
+            self._check_open()
+            program, recipe = self.named(name), self._recipes[name]
+            if program.now.url and not program.now.is_alive and not is_port_free(LOOPBACK, port := _port_of(program.now)):
+                text = translatable(
+                    "Port {port}, meant for {program}, is in use by another program. End that, or start a worker on another port."
+                )
+                raise HostError(text.format(port=port, program=name))
+            command = recipe.java.command(
+                recipe.jars, settings.MAIN_CLASSES[recipe.kind], [str(program.settings_file)], program.workspace.folder
+            )
+            try:
+                program.launch(command, self._settings_of(program, recipe), timeout)
+            except OSError as e:
+                raise _not_started(name, e) from e
+
+    def remove(self, name: str, grace_s: float) -> None:
+        """Stop a program and forget it."""
+        self.named(name).close(grace_s)
+        with self._lock:
+            self._programs.pop(name, None)
+            self._recipes.pop(name, None)
+            self._cluster.hub.level(JavaProgramKey(name), None)
+
+    def running_worker(self) -> JavaProgram:
+        """The oldest worker that takes requests."""
+        for program in self.programs.values():
+            if program.url and program.state is JavaState.RUNNING:
+                return program
+        raise HostError(translatable("No Connect worker is running. Start one first."))
+
+    def create_connector(self, name: str, config: Mapping[str, str], timeout: float) -> None:
+        """Have a worker store a connector's settings."""
+        deadline = time.monotonic() + timeout
+        while not put_connector(self.running_worker().url, name, config, timeout):
+            if self._cluster.closing.wait(LOOK_INTERVAL_S) or time.monotonic() > deadline:
+                raise HostError(translatable("After {seconds:g} s the workers are still rebalancing. Try again.").format(seconds=timeout))
+
+    def kill_all(self) -> None:
+        """Kill every program."""
+        for program in self._programs.copy().values():
+            program.end(JavaState.KILLED)
+
+    def close(self, *, in_order: bool) -> None:
+        """End all programs at the same time, once the cluster is closing."""
+        with self._lock:
+            programs = list(self._programs.values())
+        ends = [threading.Thread(target=one.close, args=(CLOSE_GRACE_S if in_order else 0,)) for one in programs]
+        for step in (threading.Thread.start, threading.Thread.join):
+            for end in ends:
+                step(end)
+
+    def _check_open(self) -> None:
+        if self._cluster.closing.is_set():
+            raise HostError(translatable("The cluster was closed."))
+
+    def _checked_name(self, kind: JavaKind, name: str | None) -> str:
+        if len(self._programs) >= JAVA_PROGRAMS_MAX:
+            raise HostError(translatable("There can be at most {count} Java programs. Remove some first.").format(count=JAVA_PROGRAMS_MAX))
+        if name is None:
+            return next(free for number in count(1) if (free := f"{kind}-{number}") not in self._programs)
+        if not _NAME.fullmatch(name):
+            raise HostError(translatable("A program's name has at most 64 letters, digits, dots, hyphens and underscores."))
+        if name in self._programs:
+            raise HostError(
+                translatable("There is a Java program {program} already. Restart it, or choose another name.").format(program=name)
+            )
+        return name
+
+    def _described(self, recipe: JavaRecipe, name: str, port: int | None, plugins: str | None) -> JavaProgram:
+        if recipe.kind is JavaKind.WORD_COUNT:
+            group = recipe.config.get("application.id", settings.WORD_COUNT_ID)
+            return JavaProgram(name=name, kind=recipe.kind, state=JavaState.STOPPED, group=group)
+        url = f"http://{LOOPBACK}:{self._checked_port(port)}"
+        files, own_plugins = self._cluster.files or settings.connect_folder("files"), settings.connect_folder("plugins")
+        for folder in (files,) if plugins else (files, own_plugins):
+            folder.mkdir(parents=True, exist_ok=True)
+        group, plugins = recipe.config.get("group.id", settings.WORKERS_GROUP), str(Path(plugins or own_plugins).absolute())
+        return JavaProgram(name=name, kind=recipe.kind, state=JavaState.STOPPED, group=group, url=url, folder=str(files), plugins=plugins)
+
+    def _checked_port(self, port: int | None) -> int:
+        taken = {_port_of(one): name for name, one in self.programs.items() if one.url}
+        if port in taken:
+            raise HostError(translatable("Port {port} belongs to {program}. Choose another port.").format(port=port, program=taken[port]))
+        if not 0 <= (port or 0) <= PORT_MAX:
+            raise HostError(translatable("A port is a number from 0 to {most}.").format(most=PORT_MAX))
+        usual = range(settings.REST_PORT, settings.REST_PORT + JAVA_PROGRAMS_MAX) if port is None and self._cluster.has_usual_ports else ()
+        free = (one for one in usual if one not in taken and is_port_free(LOOPBACK, one))
+        return port or next(chain(free, free_ports(LOOPBACK, taken, (), SystemRandom())))
+
+    def _settings_of(self, program: SupervisedProgram, recipe: JavaRecipe) -> dict[str, str]:
+        access, now = self._cluster.access(), program.now
+        security = {key: value for key, value, _ in read_properties(access.own_properties_file)} if access.own_properties_file else {}
+        if recipe.kind is JavaKind.CONNECT:
+            own = settings.worker_settings(now.group, Path(now.plugins), self._cluster.replicas(), security) | {"listeners": now.url}
+        else:
+            own = settings.word_count_settings(recipe.config["group.protocol"], program.workspace.folder / "state", security)
+        return {"bootstrap.servers": access.bootstrap_servers, "client.id": now.name, **own, **recipe.config}
+
+    def _report(self, program: JavaProgram) -> None:
+        hub = self._cluster.hub
+        hub.level(JavaProgramKey(program.name), program)
+        hub.emit(JavaStateChanged(at_ms=time.time() * 1000, node_id=-1, name=program.name, state=program.state, failure=program.failure))
+
+
+def _port_of(worker: JavaProgram) -> int:
+    return int(worker.url.rpartition(":")[2])
+
+
+def _not_started(name: str, error: OSError) -> HostError:
+    return HostError(translatable("{program} could not be started: {reason}").format(program=name, reason=error))

@@ -1,0 +1,27 @@
+"""What Kafka's word count needs of a cluster."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.client.features import API_VERSIONS_BODY, features_of
+from kafkalab.engine.client.topics import create_topic
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+
+TOPICS: Final = {"streams-plaintext-input": {}, "streams-wordcount-output": {"cleanup.policy": "compact"}}
+PARTITIONS: Final = 3
+
+
+def prepare_cluster(client: KafkaClient, replicas: int) -> str:
+    """Create the topics that are missing, and return the best group protocol that the cluster has."""
+    for topic, config in TOPICS.items():
+        try:
+            create_topic(client, topic, PARTITIONS, replicas, config)
+        except BrokerError as e:
+            if e.error is not Errors.TOPIC_ALREADY_EXISTS:
+                raise
+    features = features_of(client.retry(lambda: client.send(None, ApiKey.API_VERSIONS, API_VERSIONS_BODY)))
+    return "streams" if any(one.name == "streams.version" and one.level for one in features) else "classic"

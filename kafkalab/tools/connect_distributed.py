@@ -1,0 +1,59 @@
+"""``connect-distributed.sh``: runs Apache's own Connect worker."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.engine.common.config.properties import properties_text, read_properties
+from kafkalab.engine.common.endpoints import LOOPBACK
+from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.command import ToolCommand, report_message
+from kafkalab.tools.frame.errors import ToolError, UsageError
+from kafkalab.tools.java_programs import JAR_OPTIONS, run_java
+from kafkalab.tools.server_start import DAEMON
+
+
+def worker_command(mode: str, words: str, example: str) -> ToolCommand:
+    """The tool for the mode ``distributed`` or ``standalone``."""
+    return ToolCommand(
+        [DAEMON, *JAR_OPTIONS],
+        partial(_run_worker, mode),
+        report=report_message,
+        shows_progress=False,
+        takes_words=True,
+        words=words,
+        examples=[example],
+    )
+
+
+def _run_worker(mode: str, call: ToolCall) -> int:
+    from kafkalab.engine.cluster.java.settings import REST_PORT
+    from kafkalab.engine.cluster.plan.ports import is_port_free
+
+    if not call.words:
+        raise UsageError(f"USAGE: {call.program} [-daemon] connect-{mode}.properties")
+    file, *connectors = call.words
+    try:
+        settings = {key: value for key, value, _ in read_properties(Path(file))}
+    except ConfigError as e:
+        raise ToolError(str(e), hint="Kafka's config folder has such files, and so has the manual's page on Connect.") from e
+    if "listeners" not in settings:
+        # Connect would listen on all interfaces, where its file connectors would serve the user's files without a login.
+        settings["listeners"] = f"http://{LOOPBACK}:{REST_PORT}"
+        if not is_port_free(LOOPBACK, REST_PORT):
+            hint = f"End that program, or add listeners=http://{LOOPBACK}:{REST_PORT + 1} to {file}."
+            raise ToolError(f"Port {REST_PORT} is in use by another program.", hint=hint)
+
+    def words_in(folder: Path) -> list[str]:
+        (folder / "worker.properties").write_text(properties_text(settings), encoding="ascii")
+        return [str(folder / "worker.properties"), *connectors]
+
+    main_class = f"org.apache.kafka.connect.cli.Connect{mode.title()}"
+    return run_java(call, JavaKind.CONNECT, main_class, words_in, [f"connect-{mode}", "--", *call.words])
+
+
+COMMAND: Final = worker_command("distributed", "connect-distributed.properties", "config/connect-distributed.properties")

@@ -1,0 +1,13 @@
+"""``connect-standalone.sh``: runs Apache's own Connect worker with the connectors of some files."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.tools.connect_distributed import worker_command
+
+COMMAND: Final = worker_command(
+    "standalone",
+    "connect-standalone.properties [CONNECTOR.properties …]",
+    "config/connect-standalone.properties config/connect-file-source.properties config/connect-file-sink.properties",
+)

@@ -1,0 +1,89 @@
+"""Runs one of Apache's Java programs in the foreground, as Kafka's scripts do, and asks on the terminal before a download."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from pathlib import Path
+from typing import Final
+
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.tools.frame.call import ToolCall
+from kafkalab.tools.frame.errors import ToolError
+from kafkalab.tools.frame.options import Option
+
+JAR_OPTIONS: Final = (
+    Option("download", "Fetch missing jars without asking."),
+    Option("kafka-home", "A folder of Apache Kafka 4, whose jars are used.", "DIR"),
+)
+STARTED: Final = "Java runs as process"
+
+
+def provide_jars(kind: JavaKind, *, download: bool, kafka_home: str | None = None) -> None:
+    """Check that there is a Java, and fetch what is missing if the flag or the user at the terminal allows it.
+
+    :raises HostError: with what to do.
+    """
+    from kafkalab.engine.cluster.java.jars import cache_folder, megabytes_of, missing_jars
+    from kafkalab.engine.cluster.java.runtime import find_java
+
+    find_java()
+    if not (missing := missing_jars(kind, kafka_home)):
+        return
+    from rich.console import Console
+    from rich.progress import BarColumn, DownloadColumn, Progress
+
+    from kafkalab.engine.cluster.java.download import fetch_jars, maven_repository
+
+    need = f"This needs {megabytes_of(missing)} MB of Apache Kafka's jars, which are fetched once from {maven_repository().host}"
+    if not download and not _is_confirmed(f"{need} into {cache_folder()}.\nFetch them? [y/N] "):
+        raise HostError(f"{need}. Allow that with --download, or name a Kafka folder in KAFKALAB_KAFKA_HOME.")
+    with Progress("Fetching jars", BarColumn(), DownloadColumn(binary_units=True), console=Console(stderr=True)) as bar:
+        task = bar.add_task("", total=sum(jar.size_bytes for jar in missing))
+        fetch_jars(missing, lambda done, total: bar.update(task, completed=done))
+
+
+def _is_confirmed(question: str) -> bool:
+    if not (sys.stdin and sys.stdin.isatty() and sys.stderr.isatty()):
+        return False
+    sys.stderr.write(question)
+    sys.stderr.flush()
+    return sys.stdin.readline().strip().lower() in ("y", "yes")
+
+
+def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable[[Path], Sequence[str]], again: Sequence[str]) -> int:
+    """Run a class to its end, and return its exit status. ``CLASSPATH`` adds jars, as in Kafka's scripts.
+
+    :param words_in: makes its arguments, and may write files into the temporary folder that it gets.
+    :param again: the tool and its words, with which ``-daemon`` starts KafkaLab in the background.
+    """
+    from kafkalab.engine.cluster.java.jars import class_path
+    from kafkalab.engine.cluster.java.runtime import find_java
+    from kafkalab.engine.cluster.java.workspace import JavaWorkspace
+    from kafkalab.engine.cluster.processes.signals import end_signals, heard_signals
+
+    kafka_home = call.text("kafka-home")
+    try:
+        provide_jars(kind, download=call.has("download"), kafka_home=kafka_home)
+        if call.has("daemon"):
+            return _start_daemon(call, main_class, [again[0], *([f"--kafka-home={kafka_home}"] if kafka_home else []), *again[1:]])
+        jars = [*filter(None, [os.environ.get("CLASSPATH")]), *class_path(kind, kafka_home)]
+        with closing(JavaWorkspace()) as workspace:
+            tree = workspace.launch(find_java().command(jars, main_class, words_in(workspace.folder), workspace.folder))
+            with heard_signals(end_signals(), tree.forward):
+                call.warn(f"{STARTED} {tree.pid}.", style=None)
+                return workspace.wait(tree)
+    except (HostError, OSError) as e:
+        raise ToolError(str(e)) from e
+
+
+def _start_daemon(call: ToolCall, main_class: str, words: Sequence[str]) -> int:
+    from kafkalab.tools.servers.daemon import output_file, start_daemon
+
+    name = main_class.rpartition(".")[2]
+    output = output_file(os.getpid(), name[0].lower() + name[1:])
+    call.warn(f"{start_daemon(words, output, STARTED, 'program')} It logs to {output}, and ends when that process is ended.", style=None)
+    return 0
