@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from kafkalab.engine.coordinator.group.consumer.change import Change as GroupChange
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
-from kafkalab.engine.coordinator.group.consumer.member import LEFT
+from kafkalab.engine.coordinator.group.epochs.change import Change as GroupChange
+from kafkalab.engine.coordinator.group.epochs.member import LEFT
 from kafkalab.engine.protocol.offsets_topic import ConsumerGroupTargetAssignmentMemberKey
 from kafkalab.engine.simulation.run import RunSettings
 from tests.simulation.planted import Change, PlantedBug

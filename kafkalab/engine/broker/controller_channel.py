@@ -104,33 +104,48 @@ class ControllerChannel:
         :param frame: the request, without the size in front.
         :param refuse: called if no controller has responded before the deadline.
         """
-        self._forward(ctx, frame, ctx.respond_encoded, refuse)
+        self._forward(ctx, (ctx.api_key, ctx.version), frame, ctx.respond_encoded, refuse)
 
     def forward_body(
-        self, ctx: RequestContext, body: Mapping[str, Any], *, on_response: Callable[[Any], None], refuse: Callable[[Errors, str], None]
+        self,
+        ctx: RequestContext,
+        body: Mapping[str, Any],
+        *,
+        on_response: Callable[[Any], None],
+        refuse: Callable[[Errors, str], None],
+        api: tuple[ApiKey, int] | None = None,
     ) -> None:
-        """Like :meth:`forward`, but with another body, and the response is decoded and passed to the handler."""
-        frame = b"".join(encode_request(ctx.api_key, ctx.version, ctx.correlation_id, ctx.client_id, body))[FRAME_SIZE_BYTES:]
+        """Like :meth:`forward`, but with another body, and the response is decoded and passed to the handler.
+
+        :param api: key and version, if the body is of another request than the client's.
+        """
+        api = api or (ctx.api_key, ctx.version)
+        frame = b"".join(encode_request(*api, ctx.correlation_id, ctx.client_id, body))[FRAME_SIZE_BYTES:]
 
         def answered(data: bytes) -> None:
-            _, body_at = read_response_header(ctx.api_key, ctx.version, data)
+            _, body_at = read_response_header(*api, data)
             try:
-                response = decode_response(ctx.api_key, ctx.version, data, body_at)
+                response = decode_response(*api, data, body_at)
             except DecodeError:
                 refuse(Errors.UNKNOWN_SERVER_ERROR, "The active controller's answer cannot be read.")
                 return
             on_response(response)
 
-        self._forward(ctx, frame, answered, refuse)
+        self._forward(ctx, api, frame, answered, refuse)
 
     def _forward(
-        self, ctx: RequestContext, frame: bytes, on_answer: Callable[[bytes], None], refuse: Callable[[Errors, str], None]
+        self,
+        ctx: RequestContext,
+        api: tuple[ApiKey, int],
+        frame: bytes,
+        on_answer: Callable[[bytes], None],
+        refuse: Callable[[Errors, str], None],
     ) -> None:
         address = _packed(ctx.connection.client_host)
         body: EnvelopeRequest.Body = {"request_data": frame, "request_principal": ctx.principal.encode(), "client_host_address": address}
 
         def answered(response: EnvelopeResponse | None) -> None:
-            if response is not None and response.error_code == Errors.NONE and not _is_answer(ctx, response.response_data):
+            if response is not None and response.error_code == Errors.NONE and not _is_answer(ctx, api, response.response_data):
                 refuse(Errors.UNKNOWN_SERVER_ERROR, "The active controller's answer cannot be read.")
             elif response is None:
                 refuse(Errors.REQUEST_TIMED_OUT, "No active controller answered in time.")
@@ -155,10 +170,10 @@ def _packed(host: str) -> bytes:
         return bytes(16)
 
 
-def _is_answer(ctx: RequestContext, data: bytes | None) -> bool:
+def _is_answer(ctx: RequestContext, api: tuple[ApiKey, int], data: bytes | None) -> bool:
     """Whether the content of an envelope's response is the response to the forwarded request."""
     try:
-        return data is not None and read_response_header(ctx.api_key, ctx.version, data)[0] == ctx.correlation_id
+        return data is not None and read_response_header(*api, data)[0] == ctx.correlation_id
     except DecodeError:
         return False
 

@@ -1,4 +1,4 @@
-"""Automatic creation of topics, after a request for their metadata or for a coordinator.
+"""Automatic creation of topics, after a request for their metadata or for a coordinator, and for streams groups.
 
 The client only learns that the topic does not exist yet, and retries. The cause of a failure is therefore
 emitted as an event, but not repeated while it stays the same.
@@ -6,9 +6,10 @@ emitted as an event, but not repeated while it stays the same.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Final
 
+from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
@@ -16,7 +17,8 @@ from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTI
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import MetadataImage
-from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.offsets_topic import InternalTopic
 from kafkalab.engine.telemetry.events import TopicCreationFailed
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
@@ -67,14 +69,36 @@ class TopicCreation:
             "timeout": int(TIMEOUT_MS),
             "validate_only": False,
         }
+        self._channel.send(ApiKey.CREATE_TOPICS, body, lambda response: self._answered(wanted, response), timeout_ms=TIMEOUT_MS)
 
-        def answered(response: CreateTopicsResponse | None) -> None:
-            self._asked.difference_update(wanted)
-            # Without a response there is no active controller, which is reported elsewhere.
-            for topic in () if response is None else response.topics:
-                self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
+    def create_for_streams(self, ctx: RequestContext, topics: Sequence[InternalTopic]) -> dict[str, str]:
+        """Request the internal topics of a Streams application as its principal. Returns why earlier requests have failed, by topic."""
+        wanted: list[CreateTopicsRequest.Topic.Body] = [
+            {
+                "name": topic.name,
+                "num_partitions": topic.partitions,
+                "replication_factor": topic.replication_factor or -1,
+                "configs": [{"name": one.key, "value": one.value} for one in topic.topic_configs],
+            }
+            for topic in topics
+            if topic.name not in self._asked
+        ]
+        if names := [topic["name"] for topic in wanted]:
+            self._asked.update(names)
+            self._channel.forward_body(
+                ctx,
+                {"topics": wanted, "timeout": int(TIMEOUT_MS), "validate_only": False},
+                on_response=lambda response: self._answered(names, response),
+                refuse=lambda error, message: self._answered(names, None),
+                api=(ApiKey.CREATE_TOPICS, API_SPECS[ApiKey.CREATE_TOPICS].max_version),
+            )
+        return {topic.name: self._failures[topic.name] for topic in topics if topic.name in self._failures}
 
-        self._channel.send(ApiKey.CREATE_TOPICS, body, answered, timeout_ms=TIMEOUT_MS)
+    def _answered(self, names: Iterable[str], response: CreateTopicsResponse | None) -> None:
+        self._asked.difference_update(names)
+        # Without a response there is no active controller, which is reported elsewhere.
+        for topic in () if response is None else response.topics:
+            self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
 
     def _wanted(self, name: str) -> CreateTopicsRequest.Topic.Body:
         config = self._config

@@ -26,7 +26,7 @@ SUPPORTED_FEATURES: Final[Mapping[str, tuple[int, int]]] = MappingProxyType(
     }
 )
 """(lowest, highest) supported level of each feature."""
-NOT_SERVED: Final = frozenset({"share.version", "streams.version"})
+NOT_SERVED: Final = frozenset({"share.version"})
 """Features whose protocols are not implemented. Their levels are accepted all the same, because nodes of Apache Kafka in
 the cluster may implement them."""
 FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
@@ -34,6 +34,7 @@ FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
         "eligible.leader.replicas.version": 1,
         "group.version": 1,
         METADATA_VERSION_FEATURE: METADATA_VERSION,
+        "streams.version": 1,
         "transaction.version": 2,
     }
 )

@@ -125,10 +125,12 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.ADD_RAFT_VOTER: (0, 1, 0, _BC, True),
     ApiKey.REMOVE_RAFT_VOTER: (0, 0, 0, _BC, True),
     ApiKey.UPDATE_RAFT_VOTER: (0, 0, 0, _C, False),
-    ApiKey.STREAMS_GROUP_DESCRIBE: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.STREAMS_GROUP_HEARTBEAT: (0, 1, 0, _B, False),
+    ApiKey.STREAMS_GROUP_DESCRIBE: (0, 1, 0, _B, False),
     ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: (0, 1, 0, _NOT_SERVED, False),
     ApiKey.ALTER_SHARE_GROUP_OFFSETS: (0, 0, 0, _NOT_SERVED, False),
     ApiKey.DELETE_SHARE_GROUP_OFFSETS: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: (0, 0, 0, _B, False),
 }
 
 # The broker's own handler runs first and forwards a part of the request, or none of it.
@@ -161,6 +163,9 @@ _ONLY_WITH_KRAFT: Final = frozenset(
         ApiKey.DESCRIBE_TOPIC_PARTITIONS,
         ApiKey.ADD_RAFT_VOTER,
         ApiKey.REMOVE_RAFT_VOTER,
+        ApiKey.STREAMS_GROUP_HEARTBEAT,
+        ApiKey.STREAMS_GROUP_DESCRIBE,
+        ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
     }
 )
 

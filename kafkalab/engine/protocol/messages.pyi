@@ -90,10 +90,12 @@ class ApiKey(int):
     ADD_RAFT_VOTER: Api[AddRaftVoterRequest.Body, AddRaftVoterResponse]
     REMOVE_RAFT_VOTER: Api[RemoveRaftVoterRequest.Body, RemoveRaftVoterResponse]
     UPDATE_RAFT_VOTER: Api[UpdateRaftVoterRequest.Body, UpdateRaftVoterResponse]
+    STREAMS_GROUP_HEARTBEAT: Api[StreamsGroupHeartbeatRequest.Body, StreamsGroupHeartbeatResponse]
     STREAMS_GROUP_DESCRIBE: Api[StreamsGroupDescribeRequest.Body, StreamsGroupDescribeResponse]
     DESCRIBE_SHARE_GROUP_OFFSETS: Api[DescribeShareGroupOffsetsRequest.Body, DescribeShareGroupOffsetsResponse]
     ALTER_SHARE_GROUP_OFFSETS: Api[AlterShareGroupOffsetsRequest.Body, AlterShareGroupOffsetsResponse]
     DELETE_SHARE_GROUP_OFFSETS: Api[DeleteShareGroupOffsetsRequest.Body, DeleteShareGroupOffsetsResponse]
+    STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: Api[StreamsGroupTopologyDescriptionUpdateRequest.Body, StreamsGroupTopologyDescriptionUpdateResponse]
 class ProduceRequest:
     transactional_id: str | None; acks: int; timeout: int; topic_data: tuple[ProduceRequest.TopicData, ...]
     class Body(TypedDict, total=False):
@@ -1583,24 +1585,146 @@ class UpdateRaftVoterResponse:
     class CurrentLeader:
         leader_id: int; leader_epoch: int; host: str; port: int
         class Body(TypedDict, total=False): leader_id: int; leader_epoch: int; host: str; port: int
+class StreamsGroupHeartbeatRequest:
+    group_id: str; member_id: str; member_epoch: int; endpoint_information_epoch: int; instance_id: str | None; rack_id: str | None
+    rebalance_timeout: int; topology: StreamsGroupHeartbeatRequest.Topology | None
+    active_tasks: tuple[StreamsGroupHeartbeatRequest.ActiveTask, ...] | None
+    standby_tasks: tuple[StreamsGroupHeartbeatRequest.StandbyTask, ...] | None
+    warmup_tasks: tuple[StreamsGroupHeartbeatRequest.WarmupTask, ...] | None; process_id: str | None
+    user_endpoint: StreamsGroupHeartbeatRequest.UserEndpoint | None; client_tags: tuple[StreamsGroupHeartbeatRequest.ClientTag, ...] | None
+    task_offsets: tuple[StreamsGroupHeartbeatRequest.TaskOffset, ...] | None
+    task_end_offsets: tuple[StreamsGroupHeartbeatRequest.TaskEndOffset, ...] | None; shutdown_application: bool
+    class Body(TypedDict, total=False):
+        group_id: str; member_id: str; member_epoch: int; endpoint_information_epoch: int; instance_id: str | None; rack_id: str | None
+        rebalance_timeout: int; topology: StreamsGroupHeartbeatRequest.Topology.Body | None
+        active_tasks: Sequence[StreamsGroupHeartbeatRequest.ActiveTask.Body] | None
+        standby_tasks: Sequence[StreamsGroupHeartbeatRequest.StandbyTask.Body] | None
+        warmup_tasks: Sequence[StreamsGroupHeartbeatRequest.WarmupTask.Body] | None; process_id: str | None
+        user_endpoint: StreamsGroupHeartbeatRequest.UserEndpoint.Body | None
+        client_tags: Sequence[StreamsGroupHeartbeatRequest.ClientTag.Body] | None
+        task_offsets: Sequence[StreamsGroupHeartbeatRequest.TaskOffset.Body] | None
+        task_end_offsets: Sequence[StreamsGroupHeartbeatRequest.TaskEndOffset.Body] | None; shutdown_application: bool
+    class Topology:
+        epoch: int; subtopologies: tuple[StreamsGroupHeartbeatRequest.Subtopology, ...]
+        class Body(TypedDict, total=False): epoch: int; subtopologies: Sequence[StreamsGroupHeartbeatRequest.Subtopology.Body]
+    class Subtopology:
+        subtopology_id: str; source_topics: tuple[str, ...]; source_topic_regex: tuple[str, ...]
+        state_changelog_topics: tuple[StreamsGroupHeartbeatRequest.StateChangelogTopic, ...]; repartition_sink_topics: tuple[str, ...]
+        repartition_source_topics: tuple[StreamsGroupHeartbeatRequest.RepartitionSourceTopic, ...]
+        copartition_groups: tuple[StreamsGroupHeartbeatRequest.CopartitionGroup, ...]
+        class Body(TypedDict, total=False):
+            subtopology_id: str; source_topics: Sequence[str]; source_topic_regex: Sequence[str]
+            state_changelog_topics: Sequence[StreamsGroupHeartbeatRequest.StateChangelogTopic.Body]; repartition_sink_topics: Sequence[str]
+            repartition_source_topics: Sequence[StreamsGroupHeartbeatRequest.RepartitionSourceTopic.Body]
+            copartition_groups: Sequence[StreamsGroupHeartbeatRequest.CopartitionGroup.Body]
+    class StateChangelogTopic:
+        name: str; partitions: int; replication_factor: int
+        topic_configs: tuple[StreamsGroupHeartbeatRequest.StateChangelogTopicTopicConfig, ...]
+        class Body(TypedDict, total=False):
+            name: str; partitions: int; replication_factor: int
+            topic_configs: Sequence[StreamsGroupHeartbeatRequest.StateChangelogTopicTopicConfig.Body]
+    class StateChangelogTopicTopicConfig:
+        key: str; value: str
+        class Body(TypedDict, total=False): key: str; value: str
+    class RepartitionSourceTopic:
+        name: str; partitions: int; replication_factor: int
+        topic_configs: tuple[StreamsGroupHeartbeatRequest.RepartitionSourceTopicTopicConfig, ...]
+        class Body(TypedDict, total=False):
+            name: str; partitions: int; replication_factor: int
+            topic_configs: Sequence[StreamsGroupHeartbeatRequest.RepartitionSourceTopicTopicConfig.Body]
+    class RepartitionSourceTopicTopicConfig:
+        key: str; value: str
+        class Body(TypedDict, total=False): key: str; value: str
+    class CopartitionGroup:
+        source_topics: tuple[int, ...]; source_topic_regex: tuple[int, ...]; repartition_source_topics: tuple[int, ...]
+        class Body(TypedDict, total=False):
+            source_topics: Sequence[int]; source_topic_regex: Sequence[int]; repartition_source_topics: Sequence[int]
+    class ActiveTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class StandbyTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class WarmupTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class UserEndpoint:
+        host: str; port: int
+        class Body(TypedDict, total=False): host: str; port: int
+    class ClientTag:
+        key: str; value: str
+        class Body(TypedDict, total=False): key: str; value: str
+    class TaskOffset:
+        subtopology_id: str; partition: int; offset: int
+        class Body(TypedDict, total=False): subtopology_id: str; partition: int; offset: int
+    class TaskEndOffset:
+        subtopology_id: str; partition: int; offset: int
+        class Body(TypedDict, total=False): subtopology_id: str; partition: int; offset: int
+class StreamsGroupHeartbeatResponse:
+    throttle_time: int; error_code: int; error_message: str | None; member_id: str; member_epoch: int; heartbeat_interval: int
+    task_offset_interval: int; acceptable_recovery_lag: int; status: tuple[StreamsGroupHeartbeatResponse.Status, ...] | None
+    active_tasks: tuple[StreamsGroupHeartbeatResponse.ActiveTask, ...] | None
+    standby_tasks: tuple[StreamsGroupHeartbeatResponse.StandbyTask, ...] | None
+    warmup_tasks: tuple[StreamsGroupHeartbeatResponse.WarmupTask, ...] | None; topology_description_required: bool
+    endpoint_information_epoch: int; partitions_by_user_endpoint: tuple[StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint, ...] | None
+    class Body(TypedDict, total=False):
+        throttle_time: int; error_code: int; error_message: str | None; member_id: str; member_epoch: int; heartbeat_interval: int
+        task_offset_interval: int; acceptable_recovery_lag: int; status: Sequence[StreamsGroupHeartbeatResponse.Status.Body] | None
+        active_tasks: Sequence[StreamsGroupHeartbeatResponse.ActiveTask.Body] | None
+        standby_tasks: Sequence[StreamsGroupHeartbeatResponse.StandbyTask.Body] | None
+        warmup_tasks: Sequence[StreamsGroupHeartbeatResponse.WarmupTask.Body] | None; topology_description_required: bool
+        endpoint_information_epoch: int
+        partitions_by_user_endpoint: Sequence[StreamsGroupHeartbeatResponse.PartitionsByUserEndpoint.Body] | None
+    class Status:
+        status_code: int; status_detail: str
+        class Body(TypedDict, total=False): status_code: int; status_detail: str
+    class ActiveTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class StandbyTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class WarmupTask:
+        subtopology_id: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class PartitionsByUserEndpoint:
+        user_endpoint: StreamsGroupHeartbeatResponse.UserEndpoint
+        active_partitions: tuple[StreamsGroupHeartbeatResponse.ActivePartition, ...]
+        standby_partitions: tuple[StreamsGroupHeartbeatResponse.StandbyPartition, ...]
+        class Body(TypedDict, total=False):
+            user_endpoint: StreamsGroupHeartbeatResponse.UserEndpoint.Body
+            active_partitions: Sequence[StreamsGroupHeartbeatResponse.ActivePartition.Body]
+            standby_partitions: Sequence[StreamsGroupHeartbeatResponse.StandbyPartition.Body]
+    class UserEndpoint:
+        host: str; port: int
+        class Body(TypedDict, total=False): host: str; port: int
+    class ActivePartition:
+        topic: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): topic: str; partitions: Sequence[int]
+    class StandbyPartition:
+        topic: str; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): topic: str; partitions: Sequence[int]
 class StreamsGroupDescribeRequest:
-    group_ids: tuple[str, ...]; include_authorized_operations: bool
-    class Body(TypedDict, total=False): group_ids: Sequence[str]; include_authorized_operations: bool
+    group_ids: tuple[str, ...]; include_authorized_operations: bool; include_topology_description: bool
+    class Body(TypedDict, total=False): group_ids: Sequence[str]; include_authorized_operations: bool; include_topology_description: bool
 class StreamsGroupDescribeResponse:
     throttle_time: int; groups: tuple[StreamsGroupDescribeResponse.Group, ...]
     class Body(TypedDict, total=False): throttle_time: int; groups: Sequence[StreamsGroupDescribeResponse.Group.Body]
     class Group:
         error_code: int; error_message: str | None; group_id: str; group_state: str; group_epoch: int; assignment_epoch: int
         topology: StreamsGroupDescribeResponse.Topology | None; members: tuple[StreamsGroupDescribeResponse.Member, ...]
-        authorized_operations: int
+        authorized_operations: int; topology_description: StreamsGroupDescribeResponse.TopologyDescription | None
+        topology_description_status: int; assignor_name: str | None
         class Body(TypedDict, total=False):
             error_code: int; error_message: str | None; group_id: str; group_state: str; group_epoch: int; assignment_epoch: int
             topology: StreamsGroupDescribeResponse.Topology.Body | None; members: Sequence[StreamsGroupDescribeResponse.Member.Body]
-            authorized_operations: int
+            authorized_operations: int; topology_description: StreamsGroupDescribeResponse.TopologyDescription.Body | None
+            topology_description_status: int; assignor_name: str | None
     class Topology:
-        epoch: int; subtopologies: tuple[StreamsGroupDescribeResponse.Subtopology, ...] | None
-        class Body(TypedDict, total=False): epoch: int; subtopologies: Sequence[StreamsGroupDescribeResponse.Subtopology.Body] | None
-    class Subtopology:
+        epoch: int; subtopologies: tuple[StreamsGroupDescribeResponse.TopologySubtopology, ...] | None
+        class Body(TypedDict, total=False):
+            epoch: int; subtopologies: Sequence[StreamsGroupDescribeResponse.TopologySubtopology.Body] | None
+    class TopologySubtopology:
         subtopology_id: str; source_topics: tuple[str, ...]; repartition_sink_topics: tuple[str, ...]
         state_changelog_topics: tuple[StreamsGroupDescribeResponse.StateChangelogTopic, ...]
         repartition_source_topics: tuple[StreamsGroupDescribeResponse.RepartitionSourceTopic, ...]
@@ -1686,6 +1810,37 @@ class StreamsGroupDescribeResponse:
     class TargetAssignmentWarmupTask:
         subtopology_id: str; partitions: tuple[int, ...]
         class Body(TypedDict, total=False): subtopology_id: str; partitions: Sequence[int]
+    class TopologyDescription:
+        subtopologies: tuple[StreamsGroupDescribeResponse.TopologyDescriptionSubtopology, ...]
+        global_stores: tuple[StreamsGroupDescribeResponse.GlobalStore, ...]
+        class Body(TypedDict, total=False):
+            subtopologies: Sequence[StreamsGroupDescribeResponse.TopologyDescriptionSubtopology.Body]
+            global_stores: Sequence[StreamsGroupDescribeResponse.GlobalStore.Body]
+    class TopologyDescriptionSubtopology:
+        subtopology_id: str; nodes: tuple[StreamsGroupDescribeResponse.Node, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; nodes: Sequence[StreamsGroupDescribeResponse.Node.Body]
+    class Node:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
+    class GlobalStore:
+        source: StreamsGroupDescribeResponse.Source; processor: StreamsGroupDescribeResponse.Processor
+        class Body(TypedDict, total=False):
+            source: StreamsGroupDescribeResponse.Source.Body; processor: StreamsGroupDescribeResponse.Processor.Body
+    class Source:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
+    class Processor:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
 class DescribeShareGroupOffsetsRequest:
     groups: tuple[DescribeShareGroupOffsetsRequest.Group, ...]
     class Body(TypedDict, total=False): groups: Sequence[DescribeShareGroupOffsetsRequest.Group.Body]
@@ -1743,3 +1898,44 @@ class DeleteShareGroupOffsetsResponse:
     class Response:
         topic_name: str; topic_id: UUID | None; error_code: int; error_message: str | None
         class Body(TypedDict, total=False): topic_name: str; topic_id: UUID | None; error_code: int; error_message: str | None
+class StreamsGroupTopologyDescriptionUpdateRequest:
+    group_id: str; member_id: str; topology_epoch: int
+    topology_description: StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription
+    class Body(TypedDict, total=False):
+        group_id: str; member_id: str; topology_epoch: int
+        topology_description: StreamsGroupTopologyDescriptionUpdateRequest.TopologyDescription.Body
+    class TopologyDescription:
+        subtopologies: tuple[StreamsGroupTopologyDescriptionUpdateRequest.Subtopology, ...]
+        global_stores: tuple[StreamsGroupTopologyDescriptionUpdateRequest.GlobalStore, ...]
+        class Body(TypedDict, total=False):
+            subtopologies: Sequence[StreamsGroupTopologyDescriptionUpdateRequest.Subtopology.Body]
+            global_stores: Sequence[StreamsGroupTopologyDescriptionUpdateRequest.GlobalStore.Body]
+    class Subtopology:
+        subtopology_id: str; nodes: tuple[StreamsGroupTopologyDescriptionUpdateRequest.Node, ...]
+        class Body(TypedDict, total=False): subtopology_id: str; nodes: Sequence[StreamsGroupTopologyDescriptionUpdateRequest.Node.Body]
+    class Node:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
+    class GlobalStore:
+        source: StreamsGroupTopologyDescriptionUpdateRequest.Source; processor: StreamsGroupTopologyDescriptionUpdateRequest.Processor
+        class Body(TypedDict, total=False):
+            source: StreamsGroupTopologyDescriptionUpdateRequest.Source.Body
+            processor: StreamsGroupTopologyDescriptionUpdateRequest.Processor.Body
+    class Source:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
+    class Processor:
+        name: str; node_type: int; source_topics: tuple[str, ...]; sink_topic: str | None; stores: tuple[str, ...]
+        successors: tuple[str, ...]
+        class Body(TypedDict, total=False):
+            name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
+            successors: Sequence[str]
+class StreamsGroupTopologyDescriptionUpdateResponse:
+    throttle_time: int; error_code: int; error_message: str | None
+    class Body(TypedDict, total=False): throttle_time: int; error_code: int; error_message: str | None

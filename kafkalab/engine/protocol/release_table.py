@@ -75,5 +75,8 @@ CHANGES: Final[Mapping[str, Mapping[str, tuple[int, int]]]] = {
     "DescribeTopicPartitions": {"3.8": (0, 0)},
     "AddRaftVoter": {"3.9": (0, 0), "4.2": (0, 1)},
     "RemoveRaftVoter": {"3.9": (0, 0)},
+    "StreamsGroupHeartbeat": {"4.2": (0, 0)},
+    "StreamsGroupDescribe": {"4.2": (0, 0)},
+    "StreamsGroupTopologyDescriptionUpdate": {},
 }
 """By API: the releases in which its lowest or highest version changes. (0, -1) means that it is not offered."""

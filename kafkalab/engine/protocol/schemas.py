@@ -1,6 +1,6 @@
 """The schema classes of requests and responses: kio's, and those of Apache Kafka 4.4 that kio 0.6 lacks.
 
-Each missing schema is derived from the version before it. Fields that 4.4 only renames keep kio's names.
+Each missing schema is derived from the version before it, if there is one. Fields that 4.4 only renames keep kio's names.
 """
 
 from __future__ import annotations
@@ -50,16 +50,81 @@ def _in_each(array: str, change: _Change) -> _Change:
     return derive
 
 
+def _message(name: str, *declared: _Declaration) -> Schema:
+    return make_dataclass(name, declared, namespace={"__flexible__": True}, frozen=True, kw_only=True)
+
+
+def _list(name: str, element: Any, kafka_type: str = "entity") -> _Declaration:
+    return _declare(name, GenericAlias(tuple, (element, ...)), kafka_type, ())
+
+
+def _topology_description() -> Schema:
+    node = _message(
+        "TopologyDescriptionNode",
+        _declare("name", str, "string", ""),
+        _declare("node_type", int, "int8", 0),
+        _list("source_topics", str, "string"),
+        _declare("sink_topic", str | None, "string"),
+        _list("stores", str, "string"),
+        _list("successors", str, "string"),
+    )
+    subtopology = _message("TopologyDescriptionSubtopology", _declare("subtopology_id", str, "string", ""), _list("nodes", node))
+    store = _message("TopologyDescriptionGlobalStore", ("source", node, field()), ("processor", node, field()))
+    return _message("TopologyDescription", _list("subtopologies", subtopology), _list("global_stores", store))
+
+
+def _description_update_request() -> Schema:
+    return _message(
+        "StreamsGroupTopologyDescriptionUpdateRequest",
+        _declare("group_id", str, "string", ""),
+        _declare("member_id", str, "string", ""),
+        _declare("topology_epoch", int, "int32", 0),
+        ("topology_description", _topology_description(), field()),
+    )
+
+
+def _description_update_response() -> Schema:
+    return _message(
+        "StreamsGroupTopologyDescriptionUpdateResponse",
+        _declare("throttle_time", int, "timedelta_i32", 0),
+        _declare("error_code", int, "error_code", 0),
+        _declare("error_message", str | None, "string"),
+    )
+
+
+def _with_description(group: Schema) -> Schema:
+    return _change(
+        _declare("topology_description", _topology_description() | None, "entity"),
+        _declare("topology_description_status", int, "int8", 0),
+        _declare("assignor_name", str | None, "string"),
+    )(group)
+
+
+def _asking_for_description(response: Schema) -> Schema:
+    """The acceptable lag also gets 64 bits, and changes places with the field after it."""
+    declared = {one.name: (one.name, one.type, copy(one)) for one in fields(response)}
+    after = {
+        "task_offset_interval": [_declare("acceptable_recovery_lag", int, "int64", -1)],
+        "warmup_tasks": [_declare("topology_description_required", bool, "bool", False)],
+    }
+    del declared["acceptable_recovery_lag"]
+    return _message(response.__name__, *(one for name, kept in declared.items() for one in (kept, *after.get(name, ()))))
+
+
 _TOPICS_BY_ID: Final = _in_each("topics", _change(name=_declare("topic_id", uuid.UUID | None, "uuid")))
 _REQUESTS: Final[Mapping[tuple[int, int], _Change]] = {
     (ApiKey.API_VERSIONS, 5): _change(_declare("cluster_id", str | None, "string"), _declare("node_id", int, "int32", -1)),
     (ApiKey.TXN_OFFSET_COMMIT, 6): _TOPICS_BY_ID,
     (ApiKey.DELETE_GROUPS, 3): _change(),
+    (ApiKey.STREAMS_GROUP_HEARTBEAT, 1): _change(),
+    (ApiKey.STREAMS_GROUP_DESCRIBE, 1): _change(_declare("include_topology_description", bool, "bool", False)),
 }
 _RESPONSES: Final[Mapping[tuple[int, int], _Change]] = {
     (ApiKey.API_VERSIONS, 5): _change(),
     (ApiKey.TXN_OFFSET_COMMIT, 6): _TOPICS_BY_ID,
     (ApiKey.DELETE_GROUPS, 3): _in_each("results", _change(_declare("error_message", str | None, "string"))),
+    (ApiKey.STREAMS_GROUP_HEARTBEAT, 1): _asking_for_description,
+    (ApiKey.STREAMS_GROUP_DESCRIBE, 1): _in_each("groups", _with_description),
 }
 
 
@@ -70,6 +135,8 @@ def request_schema(api_key: int, version: int) -> Schema:
         from kafkalab.engine.protocol.zookeeper_schemas import REQUESTS
 
         return REQUESTS[api_key]
+    if api_key == ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE:
+        return _description_update_request()
     change = _REQUESTS.get((api_key, version))
     return load_request_schema(api_key, version) if change is None else change(request_schema(api_key, version - 1))
 
@@ -81,5 +148,7 @@ def response_schema(api_key: int, version: int) -> Schema:
         from kafkalab.engine.protocol.zookeeper_schemas import RESPONSES
 
         return RESPONSES[api_key]
+    if api_key == ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE:
+        return _description_update_response()
     change = _RESPONSES.get((api_key, version))
     return load_response_schema(api_key, version) if change is None else change(response_schema(api_key, version - 1))

@@ -304,7 +304,7 @@ class GroupStateChanged(Event):
     members: int
     cause: str  # "member consumer-1 joined", "member consumer-2: no heartbeat for 45 000 ms"
     coordinator_epoch: int = -1  # leader epoch of the group's partition of __consumer_offsets
-    group_type: str = "classic"  # or "consumer" (KIP-848), whose group epoch is in ``generation``
+    group_type: str = "classic"  # or "consumer" (KIP-848) or "streams" (KIP-1071), whose group epoch is in ``generation``
 
 
 class OffsetMove(NamedTuple):
@@ -388,11 +388,12 @@ class RequestFailed(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ConsumerProtocolRefused(Event):
-    """A consumer has ``group.protocol=consumer`` (KIP-848), which is not enabled."""
+    """A client has a ``group.protocol`` that is not enabled."""
 
     group_id: str
     client_id: str
     cause: str  # with the remedy
+    protocol: str = "consumer"  # or "streams"
 
 
 # --- injected faults (emitted by the cluster host) ----------------------------------------

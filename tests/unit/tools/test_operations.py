@@ -153,9 +153,9 @@ def test_causes_go_to_standard_error(run: Run, line: str, status: int, cause: st
     assert cause in said.err
 
 
-def test_our_brokers_list_no_apis_of_share_groups_and_streams_groups(results: Results) -> None:
+def test_our_brokers_list_no_apis_of_share_groups(results: Results) -> None:
     apis = {one["name"]: one["max_version"] for one in results("broker-api-versions")[0]["apis"]}
-    assert {version for name, version in apis.items() if "Share" in name or "Streams" in name} == {None}
+    assert {version for name, version in apis.items() if "Share" in name} == {None}
     assert apis["Fetch"] == API_SPECS[ApiKey.FETCH].max_version
 
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
-from kafkalab.engine.broker.apis.consumer_group_heartbeat import why_disabled
 from kafkalab.engine.broker.authorized_operations import NOT_ASKED, authorized_operations
 from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.group_protocols import why_disabled
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import ApiError, Errors
 
@@ -38,7 +38,7 @@ def handle(
     services: BrokerServices, ctx: RequestContext[ConsumerGroupDescribeResponse.Body], request: ConsumerGroupDescribeRequest
 ) -> None:
     """Describe each group in the request."""
-    if why_disabled(services, ctx):
+    if why_disabled(services, ctx, "consumer"):
         # No cause is given: admin clients ask this first for any group, and then go on with DescribeGroups.
         raise ApiError(Errors.UNSUPPORTED_VERSION)
 

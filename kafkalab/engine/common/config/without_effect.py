@@ -18,7 +18,6 @@ from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CON
 FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
     "group.share.",
-    "group.streams.",
     "kafka.metrics.",
     "log.local.retention.",
     "metrics.",
@@ -96,7 +95,7 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "remote.storage.enable",
     }
 )
-GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(name for name in GROUP_CONFIGS if not name.startswith("consumer."))
+GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(name for name in GROUP_CONFIGS if not name.startswith(("consumer.", "streams.")))
 
 _OF_ONE_LISTENER: Final = frozenset(
     {

@@ -4,63 +4,75 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import chain
-from typing import Final
+from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
+from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups
+from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
+from kafkalab.engine.coordinator.group.streams.groups import StreamsGroups
 from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.protocol.offsets_topic import GroupMetadataKey
 
 GROUP_ID_NOT_FOUND_FROM: Final = 9
 """The first OffsetCommit version with GROUP_ID_NOT_FOUND; older ones get ILLEGAL_GENERATION."""
 
-Group = ClassicGroup | ConsumerGroup
+Group = ClassicGroup | ConsumerGroup | StreamsGroup
 
 
 class AllGroups:
-    """The classic groups and the consumer groups. An id belongs to one of them."""
+    """The classic groups, the consumer groups and the streams groups. An id belongs to one of them."""
 
-    def __init__(self, classic: ClassicGroups, consumer: ConsumerGroups) -> None:
+    def __init__(self, classic: ClassicGroups, consumer: ConsumerGroups, streams: StreamsGroups) -> None:
         self._classic = classic
         self._consumer = consumer
+        self._streams = streams
+        consumer.is_other_type = streams.by_id.__contains__
+        streams.is_other_type = consumer.by_id.__contains__
 
     def __iter__(self) -> Iterator[Group]:
-        return chain(self._classic.by_id.values(), self._consumer.by_id.values())
+        return chain(self._classic.by_id.values(), self._consumer.by_id.values(), self._streams.by_id.values())
 
     def get(self, group_id: str) -> Group | None:
         """The group; None if it does not exist."""
-        return self._classic.by_id.get(group_id) or self._consumer.by_id.get(group_id)
+        return self._classic.by_id.get(group_id) or self._with_epochs(group_id)
+
+    def _with_epochs(self, group_id: str) -> ConsumerGroup | StreamsGroup | None:
+        return self._consumer.by_id.get(group_id) or self._streams.by_id.get(group_id)
+
+    def _home_of(self, group: ConsumerGroup | StreamsGroup) -> EpochGroups[Any, Any]:
+        return self._consumer if isinstance(group, ConsumerGroup) else self._streams
 
     def ensure_exists(self, group_id: str) -> None:
         """A consumer can commit offsets without joining. Its group then exists without members, as a classic one."""
-        if group_id not in self._classic.by_id and group_id not in self._consumer.by_id:
+        if self.get(group_id) is None:
             self._classic.get_or_create(group_id)
 
     # --- deletion ------------------------------------------------------------------------------
 
     def take_out(self, group: Group) -> list[CoordinatorRecord]:
         """Remove an empty group, and return its tombstones."""
-        if isinstance(group, ConsumerGroup):
-            del self._consumer.by_id[group.group_id]
+        if not isinstance(group, ClassicGroup):
+            del self._home_of(group).by_id[group.group_id]
             return [(key, None) for key in group.tombstone_keys()]
         self._classic.take_out(group.group_id)
         return [(GroupMetadataKey(group.group_id), None)]
 
     def put_back(self, group: Group) -> None:
         """Undo :meth:`take_out`, because the tombstones could not be written."""
-        if isinstance(group, ConsumerGroup):
-            self._consumer.by_id.setdefault(group.group_id, group)
+        if not isinstance(group, ClassicGroup):
+            self._home_of(group).by_id.setdefault(group.group_id, group)
         else:
             self._classic.put_back(group)
 
     def report_deletion(self, group: Group, cause: str) -> None:
         """The tombstones of a group are committed."""
-        if isinstance(group, ConsumerGroup):
-            self._consumer.telemetry.deleted(group, cause)
+        if not isinstance(group, ClassicGroup):
+            self._home_of(group).telemetry.deleted(group, cause)
         else:
             self._classic.telemetry.group_deleted(group, cause)
 
@@ -79,7 +91,7 @@ class AllGroups:
             classic.validate_offset_commit(commit.member_id, commit.group_instance_id, commit.generation)
             self._classic.keep_session(classic, commit.member_id)
             return
-        group = self._consumer.by_id.get(commit.group_id)
+        group = self._with_epochs(commit.group_id)
         if group is not None:
             group.validate_offset_commit(commit)
         elif commit.generation >= 0:
@@ -87,10 +99,10 @@ class AllGroups:
             raise ApiError(Errors.GROUP_ID_NOT_FOUND if is_known_error else Errors.ILLEGAL_GENERATION)
 
     def validate_fetch(self, group_id: str, member_id: str | None, epoch: int) -> None:
-        """Check the epoch of a member of a consumer group that fetches offsets.
+        """Check the epoch of a member of a consumer group or a streams group that fetches offsets.
 
         :raises ApiError: when it is not current.
         """
-        group = self._consumer.by_id.get(group_id)
+        group = self._with_epochs(group_id)
         if group is not None:
             group.validate_offset_fetch(member_id, epoch)

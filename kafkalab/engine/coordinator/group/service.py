@@ -25,6 +25,9 @@ from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.coordinator.group.offsets import CommitAnswer, DeleteAnswer, FetchAnswer
 from kafkalab.engine.coordinator.group.shard import GroupShard
 from kafkalab.engine.coordinator.group.states import GroupState
+from kafkalab.engine.coordinator.group.streams.describe import describe as describe_streams
+from kafkalab.engine.coordinator.group.streams.groups import CreateTopics
+from kafkalab.engine.coordinator.group.streams.requests import checked_topology, refuse_empty
 from kafkalab.engine.coordinator.partitioning import partition_of
 from kafkalab.engine.coordinator.runtime import CoordinatorLog, CoordinatorRuntime
 from kafkalab.engine.coordinator.shard import ShardContext
@@ -46,6 +49,10 @@ if TYPE_CHECKING:
         JoinGroupResponse,
         LeaveGroupResponse,
         ListGroupsResponse,
+        StreamsGroupDescribeResponse,
+        StreamsGroupHeartbeatRequest,
+        StreamsGroupHeartbeatResponse,
+        StreamsGroupTopologyDescriptionUpdateRequest,
         SyncGroupRequest,
         SyncGroupResponse,
     )
@@ -116,6 +123,7 @@ class GroupCoordinator:
         if changed:
             for shard in self.runtime.shards.values():
                 shard.consumers.topics_changed(changed)
+                shard.streams.topics_changed(changed)
         topic = image.topics_by_name.get(OFFSETS_TOPIC)
         self._partition_count = None if topic is None else len(topic.partitions)
         deleted = {topic.name: topic.topic_id for topic in delta.deleted_topics.values()}
@@ -196,6 +204,29 @@ class GroupCoordinator:
         validate_heartbeat(request, caller.version, configured_assignors(self._config))
         shard = self.runtime.active_shard(self._partition_or_raise(request.group_id))
         shard.consumers.heartbeat(caller, request, respond)
+
+    def streams_group_heartbeat(
+        self,
+        caller: Caller,
+        request: StreamsGroupHeartbeatRequest,
+        create_topics: CreateTopics,
+        respond: Respond[StreamsGroupHeartbeatResponse.Body],
+    ) -> None:
+        """Handle a StreamsGroupHeartbeat.
+
+        :raises ApiError: when the request is invalid, or the member has to join again.
+        """
+        topology = checked_topology(request)
+        shard = self.runtime.active_shard(self._partition_or_raise(request.group_id))
+        shard.streams.heartbeat(caller, request, topology, create_topics, respond)
+
+    def store_topology_description(self, request: StreamsGroupTopologyDescriptionUpdateRequest) -> None:
+        """Handle a StreamsGroupTopologyDescriptionUpdate.
+
+        :raises ApiError: when it is refused.
+        """
+        refuse_empty(MemberId=request.member_id, GroupId=request.group_id)
+        self.runtime.active_shard(self._partition_or_raise(request.group_id)).streams.store_description(request)
 
     # --- offsets -------------------------------------------------------------------------------
 
@@ -294,7 +325,7 @@ class GroupCoordinator:
         group = shard.groups.by_id.get(group_id)
         if group is not None:
             return _described(group)
-        found = "is not a classic group" if group_id in shard.consumers.by_id else "not found"
+        found = "is not a classic group" if shard.all_groups.get(group_id) else "not found"
         dead: DescribeGroupsResponse.Group.Body = {"group_id": group_id, "group_state": str(GroupState.DEAD), "error_code": Errors.NONE}
         if version >= DESCRIBE_NOT_FOUND_FROM:
             dead |= {"error_code": Errors.GROUP_ID_NOT_FOUND, "error_message": f"Group {group_id} {found}."}
@@ -306,15 +337,18 @@ class GroupCoordinator:
 
     def _describe_consumer_group(self, group_id: str) -> ConsumerGroupDescribeResponse.Group.Body:
         try:
-            shard = self.runtime.readable_shard(self._partition_of_members(group_id))
+            group = self.runtime.readable_shard(self._partition_of_members(group_id)).consumers.existing(group_id)
         except ApiError as error:
-            return {"group_id": group_id, "error_code": error.error}
-        group = shard.consumers.by_id.get(group_id)
-        if group is None:
-            is_classic = group_id in shard.groups.by_id
-            message = f"Group {group_id} is not a consumer group." if is_classic else f"Group {group_id} not found."
-            return {"group_id": group_id, "error_code": Errors.GROUP_ID_NOT_FOUND, "error_message": message}
+            return {"group_id": group_id, "error_code": error.error, "error_message": error.message}
         return describe(group, self._topics.image, default_assignor=configured_assignors(self._config)[0])
+
+    def describe_streams_group(self, group_id: str, *, with_description: bool) -> StreamsGroupDescribeResponse.Group.Body:
+        """One group of a StreamsGroupDescribe."""
+        try:
+            group = self.runtime.readable_shard(self._partition_of_members(group_id)).streams.existing(group_id)
+        except ApiError as error:
+            return {"group_id": group_id, "error_code": error.error, "error_message": error.message}
+        return describe_streams(group, with_description=with_description)
 
     def delete_groups(self, group_ids: Sequence[str], respond: Respond[DeleteGroupsResponse.Body]) -> None:
         """Handle a DeleteGroups; the response follows when all deletions are committed."""

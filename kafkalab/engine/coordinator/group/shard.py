@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.config import BrokerConfig
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.all_groups import AllGroups, Group
@@ -20,6 +20,9 @@ from kafkalab.engine.coordinator.group.consumer.telemetry import ConsumerGroupTe
 from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.offsets import GroupOffsets
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups
+from kafkalab.engine.coordinator.group.streams.group import StreamsGroup, StreamsGroupKey
+from kafkalab.engine.coordinator.group.streams.groups import StreamsGroups
+from kafkalab.engine.coordinator.group.streams.telemetry import StreamsGroupTelemetry
 from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
 from kafkalab.engine.coordinator.result import CoordinatorRecord, Result
 from kafkalab.engine.coordinator.shard import ShardContext
@@ -70,7 +73,10 @@ class GroupShard:
         reported = ConsumerGroupTelemetry(context, consumers, topics, self.telemetry, config=config, node_id=node_id)
         self.consumers: Final = ConsumerGroups(context, consumers, self.groups, topics, reported, config=config, clock=clock, rng=rng)
         self._classic_members = ClassicMembers(self.consumers, topics, config=config, rng=rng)
-        self.all_groups: Final = AllGroups(self.groups, self.consumers)
+        streams: dict[str, StreamsGroup] = {}
+        shown = StreamsGroupTelemetry(context, streams, topics, self.telemetry, config=config, node_id=node_id)
+        self.streams: Final = StreamsGroups(context, streams, self.groups, topics, shown, config=config, clock=clock, rng=rng)
+        self.all_groups: Final = AllGroups(self.groups, self.consumers, self.streams)
         self.offsets: Final = GroupOffsets(context, self.committed, self.all_groups, self.telemetry, config=config, clock=clock)
 
     # --- for the runtime -------------------------------------------------------------------------
@@ -87,12 +93,15 @@ class GroupShard:
             assert value is None or isinstance(value, GroupMetadataValue), "the type of the value depends on the key"
             self.groups.replay(key.group, value)
         elif isinstance(key, ConsumerGroupKey):
-            self.consumers.replay(key, value)
+            self.consumers.replay(key.group_id, key, value)
+        elif isinstance(key, StreamsGroupKey):
+            self.streams.replay(key.group_id, key, value)
 
     def begin(self, load_ms: float) -> None:
         """The log is loaded: start the sessions of all members, and expire offsets from now on."""
         self.groups.resume()
         self.consumers.resume()
+        self.streams.resume()
         self.telemetry.loaded(load_ms)
         self._schedule_expiry()
 
@@ -115,6 +124,10 @@ class GroupShard:
             return None
         if group is not None:
             self.consumers.delete_empty(group)
+        if (application := self.streams.by_id.get(request.group_id)) is not None:
+            if not application.is_empty:
+                raise ApiError(Errors.INCONSISTENT_GROUP_PROTOCOL)
+            self.streams.delete_empty(application)
         return self.groups.join(caller, request, respond)
 
     def sync(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> Result | None:

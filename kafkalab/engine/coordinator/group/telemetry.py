@@ -12,7 +12,13 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.time import Alarm, Clock, SampleDelay
 from kafkalab.engine.coordinator.group.classic import GROUP_TYPE, ClassicGroup, ClassicMember
 from kafkalab.engine.coordinator.group.committed import CommittedOffsets
-from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, assigned_partitions, decode_subscription
+from kafkalab.engine.coordinator.group.embedded import (
+    CONNECT_PROTOCOL_TYPE,
+    CONSUMER_PROTOCOL_TYPE,
+    assigned_partitions,
+    decode_subscription,
+    worker_url,
+)
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
@@ -62,7 +68,7 @@ class GroupTelemetry:
         self._node_id = node_id
         self._clock = clock
         self._sink = sink
-        self.others: OtherGroups | None = None
+        self.others: Final[list[OtherGroups]] = []
         self._changed_groups: set[str] = set()
         self._changed_offsets: set[tuple[str, TopicPartition]] = set()
         self._timer = Alarm(clock)
@@ -217,13 +223,13 @@ class GroupTelemetry:
             self._timer.set(SampleDelay(0), self._flush)
 
     def _group_ids(self) -> list[str]:
-        return [*self._groups, *(() if self.others is None else self.others.ids())]
+        return [*self._groups, *(group_id for others in self.others for group_id in others.ids())]
 
     def _level_of(self, group_id: str) -> GroupLevel | None:
         group = self._groups.get(group_id)
         if group is not None:
             return self._group_level(group)
-        return None if self.others is None else self.others.level_of(group_id)
+        return next(filter(None, (others.level_of(group_id) for others in self.others)), None)
 
     def _group_level(self, group: ClassicGroup) -> GroupLevel:
         is_consumer = group.protocol_type == CONSUMER_PROTOCOL_TYPE
@@ -241,6 +247,9 @@ class GroupTelemetry:
                     client_id=member.client_id,
                     client_host=member.client_host.removeprefix("/"),
                     assignment=assigned_partitions(member.assignment) if is_consumer else (),
+                    worker_url=worker_url(member.protocols[0][1])
+                    if group.protocol_type == CONNECT_PROTOCOL_TYPE and member.protocols
+                    else "",
                 )
                 for member in group.members.values()
             ),

@@ -55,8 +55,9 @@ def _request_failed(event: ev.RequestFailed, say: Voice) -> Words:
 
 
 def _consumer_protocol_refused(event: ev.ConsumerProtocolRefused, say: Voice) -> Words:
-    text = say.tr("{client} cannot join {group_id} with group.protocol=consumer")
-    return Words(text.format(client=event.client_id or say.tr("a client"), group_id=event.group_id), say.message(event.cause))
+    text = say.tr("{client} cannot join {group_id} with group.protocol={protocol}")
+    client = event.client_id or say.tr("a client")
+    return Words(text.format(client=client, group_id=event.group_id, protocol=event.protocol), say.message(event.cause))
 
 
 WORDINGS: Final[Wordings] = {

@@ -27,7 +27,7 @@ def group_in_state(event: ev.GroupStateChanged, say: Voice) -> str:
 
 def generation(event: ev.GroupStateChanged, say: Voice, span: str = "") -> str:
     """``generation 3``, or ``epoch 3`` with the consumer protocol. ``span`` stands in place of the number."""
-    text = say.tr("epoch {number}") if event.group_type == "consumer" else say.tr("generation {number}")
+    text = say.tr("epoch {number}") if event.group_type != "classic" else say.tr("generation {number}")
     return text.format(number=span or event.generation)
 
 

@@ -17,8 +17,7 @@ KAFKA = """
 """
 """The lowest and highest version by API key."""
 SHARE_GROUPS = {76, 77, 78, 79, 83, 84, 85, 86, 87, 90, 91, 92}
-STREAMS_GROUPS = {88, 89}
-RAISED_IN_4_4 = {18: (0, 5), 28: (0, 6), 42: (0, 3)}
+RAISED_IN_4_4 = {18: (0, 5), 28: (0, 6), 42: (0, 3), 88: (0, 1), 89: (0, 1), 93: (0, 0)}
 CLIENT_METRICS = {71: (0, 0), 72: (0, 0)}
 """Kafka lists them only with a plugin that receives the metrics."""
 
@@ -27,6 +26,5 @@ def test_a_broker_returns_the_same_as_kafka_except_for_missing_apis() -> None:
     services = SimpleNamespace(image=SimpleNamespace(features={}, offset=1), raft=SimpleNamespace(kraft_version=1), release=None)
     told = ask(services, ApiKey.API_VERSIONS, 4, {"client_software_name": "t", "client_software_version": "1"})
     versions = {row.api_key: (row.min_version, row.max_version) for row in told.api_keys}
-    missing = SHARE_GROUPS | STREAMS_GROUPS
     at_kafka = {int(key): (int(low), int(high)) for key, low, high in re.findall(r"(\d+):(\d+)-(\d+)", KAFKA)}
-    assert versions == {key: served for key, served in at_kafka.items() if key not in missing} | CLIENT_METRICS | RAISED_IN_4_4
+    assert versions == {key: served for key, served in at_kafka.items() if key not in SHARE_GROUPS} | CLIENT_METRICS | RAISED_IN_4_4

@@ -64,8 +64,8 @@ def test_features_enabled_by_apache_kafka_can_be_disabled() -> None:
     lab = ControllerHarness(elr=False, start=False)
     lab.controller._bootstrap = feature_records({"metadata.version": 30, "share.version": 1})
     lab.lead()
-    assert refusal(lab, ("streams.version", 1, UPGRADE))
-    assert update(lab, ("share.version", 0, SAFE)).error_code == Errors.NONE
+    assert update(lab, ("share.version", 0, SAFE), ("streams.version", 1, UPGRADE)).error_code == Errors.NONE
+    assert refusal(lab, ("share.version", 1, UPGRADE))
 
 
 def test_several_levels_change_in_one_request(lab: ControllerHarness) -> None:

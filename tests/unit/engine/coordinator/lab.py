@@ -23,6 +23,9 @@ from kafkalab.engine.broker.apis import (
     offset_commit,
     offset_delete,
     offset_fetch,
+    streams_group_describe,
+    streams_group_heartbeat,
+    streams_group_topology_description_update,
     sync_group,
     txn_offset_commit,
 )
@@ -63,6 +66,9 @@ HANDLERS: Mapping[ApiKey, Any] = {
     ApiKey.TXN_OFFSET_COMMIT: txn_offset_commit,
     ApiKey.CONSUMER_GROUP_HEARTBEAT: consumer_group_heartbeat,
     ApiKey.CONSUMER_GROUP_DESCRIBE: consumer_group_describe,
+    ApiKey.STREAMS_GROUP_HEARTBEAT: streams_group_heartbeat,
+    ApiKey.STREAMS_GROUP_DESCRIBE: streams_group_describe,
+    ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: streams_group_topology_description_update,
 }
 LISTENER = "PLAINTEXT"
 OnDone = Callable[[Errors | None, int], None]
@@ -193,7 +199,7 @@ class Lab:
         self.created: list[str] = []
         """Topics that the broker was to create."""
         self.image = MetadataImage()
-        self.image.features["group.version"] = 1
+        self.image.features |= {"group.version": 1, "streams.version": 1}
         self.image.brokers[1] = BrokerRegistration(
             broker_id=1, broker_epoch=1, incarnation_id=uuid.UUID(int=1000), listeners={LISTENER: ("127.0.0.1", 9092)}, fenced=False
         )
@@ -205,7 +211,7 @@ class Lab:
         """Begin, or begin anew, with what the log holds."""
         self.coordinator = GroupCoordinator(1, self.config, self.clock, self.rng, self.sink, self.log)
         self.coordinator.on_image(self.image.as_delta(), self.image)
-        creation = SimpleNamespace(create=self.created.extend)
+        creation = SimpleNamespace(create=self.created.extend, create_for_streams=self._create_for_streams)
         self.services = SimpleNamespace(
             group_coordinator=self.coordinator,
             image=self.image,
@@ -219,6 +225,10 @@ class Lab:
         if lead:
             for partition in range(4):
                 self.coordinator.on_leader(partition, 0)
+
+    def _create_for_streams(self, ctx: RequestContext, topics: Any) -> dict[str, str]:
+        self.created += [topic.name for topic in topics]
+        return {}
 
     def _verify(self, writer: object, first_sequences: Mapping[Any, int], on_done: Callable[[Mapping[Any, Errors]], None]) -> None:
         on_done({} if self.unverified is None else dict.fromkeys(first_sequences, self.unverified))

@@ -17,7 +17,6 @@ from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import UNKNOWN_MEMBER_ID
-from kafkalab.engine.coordinator.group.consumer.change import Change
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
@@ -25,6 +24,7 @@ from kafkalab.engine.coordinator.group.consumer.migration import assignment_of, 
 from kafkalab.engine.coordinator.group.consumer.states import MemberState
 from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, decode_subscription
+from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.rebalance import MEMBER_ID_REQUIRED_FROM, rebalance_timeout_of, refuse_join
 
 if TYPE_CHECKING:

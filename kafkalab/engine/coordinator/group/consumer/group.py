@@ -1,7 +1,7 @@
 """A consumer group: the state that follows from its records.
 
 :meth:`ConsumerGroup.replay` of a record is the only thing that changes the group, while the log is loaded and when a
-command adds a record (:mod:`~kafkalab.engine.coordinator.group.consumer.change`). The group keeps the latest record of
+command adds a record (:mod:`~kafkalab.engine.coordinator.group.epochs.change`). The group keeps the latest record of
 each key, from which a change can be undone and a deletion finds what it has to delete.
 """
 
@@ -11,12 +11,12 @@ import uuid
 from collections import Counter
 from typing import Final
 
-from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import NO_TARGET, Owned, Target, target_from_record
 from kafkalab.engine.coordinator.group.consumer.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE
-from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
+from kafkalab.engine.coordinator.group.epochs.group import INITIAL_EPOCH, EpochGroup
+from kafkalab.engine.coordinator.group.offset_commit import PartitionOffset
 from kafkalab.engine.protocol.offsets_topic import (
     ConsumerGroupCurrentMemberAssignmentKey,
     ConsumerGroupCurrentMemberAssignmentValue,
@@ -35,10 +35,6 @@ from kafkalab.engine.protocol.offsets_topic import (
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 
 GROUP_TYPE: Final = "consumer"
-INITIAL_EPOCH: Final = 1
-"""The epoch of a group before its first member. The first member gets a higher one."""
-CONSUMER_PROTOCOL_FROM: Final = 9
-"""The first OffsetCommit version that members with the consumer protocol may use."""
 
 ConsumerGroupKey = (
     ConsumerGroupMetadataKey
@@ -63,27 +59,17 @@ _DELETION_ORDER: Final[tuple[type[RecordKey], ...]] = (
 """Apache Kafka fails to load a group whose records are deleted in another order."""
 
 
-class ConsumerGroup:
-    group_type: Final = GROUP_TYPE
+class ConsumerGroup(EpochGroup[ConsumerMember]):
+    group_type = GROUP_TYPE
+    protocol_type = CONSUMER_PROTOCOL_TYPE
+    metadata_key = ConsumerGroupMetadataKey
+    member_keys = (ConsumerGroupCurrentMemberAssignmentKey, ConsumerGroupTargetAssignmentMemberKey, ConsumerGroupMemberMetadataKey)
 
     def __init__(self, group_id: str) -> None:
-        self.group_id: Final = group_id
-        self.epoch = INITIAL_EPOCH
-        """Incremented when a subscription or a topic changes."""
-        self.metadata_hash = 0
-        self.assignment_epoch = INITIAL_EPOCH
-        """The group epoch for which the target assignment was computed."""
-        self.assignment_timestamp = 0
-        """When it was computed, by the wall clock in ms; 0 if that is unknown."""
-        self.members: dict[str, ConsumerMember] = {}
+        super().__init__(group_id)
         self.targets: dict[str, Target] = {}
         self.resolved: dict[str, ConsumerGroupRegularExpressionValue] = {}
         """The topics that match each regular expression, as of the last time that it was matched."""
-        self.is_metadata_current = False
-        """Whether ``metadata_hash`` has been compared with the topics since they last changed."""
-        self.records: dict[RecordKey, RecordValue] = {}
-        """The latest record of each key."""
-        self._static: dict[str, str] = {}
         self._owner_epochs: dict[uuid.UUID, dict[int, int]] = {}
         # Each heartbeat needs these, so they are kept until the next record.
         self._state: ConsumerGroupState | None = None
@@ -95,9 +81,7 @@ class ConsumerGroup:
     def replay(self, key: RecordKey, value: RecordValue | None) -> RecordValue | None:
         """Apply a record, and return the previous one with the same key."""
         self._state = self._regexes = self._subscribed_topics = None
-        previous = self.records.pop(key, None)
-        if value is not None:
-            self.records[key] = value
+        previous = super().replay(key, value)
         match key:
             case ConsumerGroupMetadataKey():
                 assert value is None or isinstance(value, GroupMetadata)
@@ -137,16 +121,10 @@ class ConsumerGroup:
         if old is not None:
             self._release(old.assigned, old.epoch)
             self._release(old.revoking, old.epoch)
-            if old.instance_id is not None and self._static.get(old.instance_id) == member_id:
-                del self._static[old.instance_id]
-        if member is None:
-            self.members.pop(member_id, None)
-        else:
-            self.members[member_id] = member
+        super()._put(member_id, member)
+        if member is not None:
             self._claim(member.assigned, member.epoch)
             self._claim(member.revoking, member.epoch)
-            if member.instance_id is not None:
-                self._static[member.instance_id] = member_id
 
     def _claim(self, owned: Owned, epoch: int) -> None:
         for topic_id, partitions in owned.items():
@@ -182,20 +160,6 @@ class ConsumerGroup:
         return ConsumerGroupState.RECONCILING
 
     @property
-    def is_empty(self) -> bool:
-        return not self.members
-
-    @property
-    def is_unused(self) -> bool:
-        """Whether there are no members. None can be about to join, as in a classic group."""
-        return not self.members
-
-    @property
-    def protocol_type(self) -> str:
-        """The protocol type that ListGroups returns."""
-        return CONSUMER_PROTOCOL_TYPE
-
-    @property
     def regexes(self) -> frozenset[str]:
         """The regular expressions that members subscribe to."""
         if self._regexes is None:
@@ -219,11 +183,6 @@ class ConsumerGroup:
         """The names of all topics that a member subscribes to."""
         return member.topic_names | self.resolved_topics(member.topic_regex) if member.topic_regex else member.topic_names
 
-    def static_member(self, instance_id: str | None) -> ConsumerMember | None:
-        """The member with this instance id; None if there is none."""
-        member_id = None if instance_id is None else self._static.get(instance_id)
-        return None if member_id is None else self.members[member_id]
-
     def target_of(self, member_id: str) -> Target:
         """The member's part of the target assignment."""
         return self.targets.get(member_id, NO_TARGET)
@@ -237,31 +196,6 @@ class ConsumerGroup:
         votes = Counter(member.server_assignor for member in self.members.values() if member.server_assignor is not None)
         return votes.most_common(1)[0][0] if votes else default
 
-    def member(self, member_id: str) -> ConsumerMember:
-        """The member with this id.
-
-        :raises ApiError: UNKNOWN_MEMBER_ID.
-        """
-        member = self.members.get(member_id)
-        if member is None:
-            raise ApiError(Errors.UNKNOWN_MEMBER_ID, f"Member {member_id} is not a member of group {self.group_id}.")
-        return member
-
-    def static_member_or_raise(self, instance_id: str, member_id: str) -> ConsumerMember:
-        """The static member with this instance id.
-
-        :raises ApiError: UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID when it has another member id.
-        """
-        member = self.static_member(instance_id)
-        if member is None:
-            raise ApiError(Errors.UNKNOWN_MEMBER_ID, f"Instance id {instance_id} is unknown.")
-        if member.member_id != member_id:
-            raise ApiError(
-                Errors.FENCED_INSTANCE_ID,
-                f"Static member {member_id} with instance id {instance_id} was fenced by member {member.member_id}.",
-            )
-        return member
-
     def tombstone_keys(self) -> list[RecordKey]:
         """The keys of all records, in the order in which they can be deleted."""
         keys = [key for kind in _DELETION_ORDER for key in self.records if type(key) is kind]
@@ -274,51 +208,5 @@ class ConsumerGroup:
         """Whether members subscribe to a topic."""
         return topic in self.subscribed_topics
 
-    @property
-    def offsets_age_from_ms(self) -> int:
-        """-1: the time from which an offset ages is that of its commit."""
-        return -1
-
-    def validate_offset_commit(self, commit: OffsetCommit) -> None:
-        """Check that an offset commit comes from a member with an epoch in which it owns the partitions.
-
-        :raises ApiError: when it does not.
-        """
-        if commit.generation < 0 and not self.members:
-            # A commit by the admin client, or by a consumer with manual assignment.
-            return
-        if commit.is_transactional and commit.generation == -1 and not commit.member_id and commit.group_instance_id is None:
-            # Transactional producers need not name the member.
-            return
-        member = self.member(commit.member_id)
-        is_classic = member.classic is not None
-        if not commit.is_transactional and not is_classic and commit.version < CONSUMER_PROTOCOL_FROM:
-            raise ApiError(
-                Errors.UNSUPPORTED_VERSION,
-                f"OffsetCommit version {CONSUMER_PROTOCOL_FROM} or above must be used by members using the consumer group protocol",
-            )
-        if commit.generation == member.epoch:
-            return
-        stale = Errors.ILLEGAL_GENERATION if is_classic else Errors.STALE_MEMBER_EPOCH
-        if commit.generation > member.epoch:
-            raise ApiError(stale)
-        for partition in commit.partitions:
-            # The member may not have received its new epoch yet. That does not matter for partitions that it owned before.
-            owned = partition.topic_partition.partition
-            since = None if partition.topic_id is None else member.assignment_epoch(partition.topic_id, owned)
-            if since is None or commit.generation < since:
-                raise ApiError(stale)
-
-    def validate_offset_fetch(self, member_id: str | None, epoch: int) -> None:
-        """Check the epoch of a member that fetches offsets; administrators send none.
-
-        :raises ApiError: UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH, or ILLEGAL_GENERATION for a member with the classic protocol.
-        """
-        if member_id is None and epoch < 0:
-            return
-        member = self.member(member_id or "")
-        if epoch != member.epoch:
-            raise ApiError(Errors.STALE_MEMBER_EPOCH if member.classic is None else Errors.ILLEGAL_GENERATION)
-
-    def validate_offset_delete(self) -> None:
-        """Offsets can always be deleted, but for topics that members subscribe to."""
+    def owned_since(self, member: ConsumerMember, partition: PartitionOffset) -> int | None:
+        return None if partition.topic_id is None else member.assignment_epoch(partition.topic_id, partition.topic_partition.partition)

@@ -10,30 +10,20 @@ from typing import Final
 
 from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED, Owned, owned_from_record, owned_to_record
 from kafkalab.engine.coordinator.group.consumer.states import MemberState
+from kafkalab.engine.coordinator.group.epochs.member import LEFT, EpochMember
 from kafkalab.engine.protocol.offsets_topic import (
     ClassicMemberMetadata,
     ConsumerGroupCurrentMemberAssignmentValue,
     ConsumerGroupMemberMetadataValue,
 )
 
-LEFT: Final = -1
-"""The epoch with which a member leaves the group."""
-STATIC_LEFT: Final = -2
-"""The epoch with which a static member leaves for a while. It keeps its partitions until its session ends."""
-
 _NO_EPOCHS: Final[Mapping[int, int]] = MappingProxyType({})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ConsumerMember:
+class ConsumerMember(EpochMember):
     """A member: what it asked for, its epoch, and its partitions. Each change makes a new object."""
 
-    member_id: str
-    instance_id: str | None = None
-    rack_id: str | None = None
-    client_id: str = ""
-    client_host: str = ""
-    rebalance_timeout_ms: int = -1
     topic_names: frozenset[str] = frozenset()
     topic_regex: str = ""
     """Empty if the member subscribes to names only."""
@@ -41,21 +31,13 @@ class ConsumerMember:
     classic: ClassicMemberMetadata | None = None
     """Set if the member uses the classic protocol."""
 
-    epoch: int = 0
-    previous_epoch: int = -1
-    state: MemberState = MemberState.STABLE
     assigned: Owned = field(default_factory=lambda: NOTHING_OWNED)
     revoking: Owned = field(default_factory=lambda: NOTHING_OWNED)
     """Partitions that the member has been told to give up and may still own."""
 
     @property
-    def name(self) -> str:
-        """The name of the member in messages: its instance id if it has one, otherwise its member id."""
-        return self.instance_id or self.member_id
-
-    def has_reached(self, assignment_epoch: int) -> bool:
-        """Whether the member has all its partitions of the target assignment."""
-        return self.state is MemberState.STABLE and self.epoch == assignment_epoch
+    def is_classic(self) -> bool:
+        return self.classic is not None
 
     def assignment_epoch(self, topic_id: uuid.UUID, partition: int) -> int | None:
         """The member epoch in which a partition was assigned; None if the member does not own it."""

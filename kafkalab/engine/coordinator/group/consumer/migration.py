@@ -12,7 +12,6 @@ from typing import Final
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.classic import ClassicGroup, ClassicMember
-from kafkalab.engine.coordinator.group.consumer.change import Change
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import Target, target_to_record
@@ -24,6 +23,7 @@ from kafkalab.engine.coordinator.group.embedded import (
     decode_subscription,
     encode_assignment,
 )
+from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.offsets_topic import (
     ClassicMemberMetadata,
@@ -67,7 +67,7 @@ def refuse_upgrade(group: ClassicGroup, config: BrokerConfig) -> None:
     raise ApiError(Errors.GROUP_ID_NOT_FOUND, f"Cannot upgrade classic group {group.group_id} to consumer group because {why}.")
 
 
-def upgrade(change: Change, classic: ClassicGroup, topics: GroupTopics) -> None:
+def upgrade(change: Change[ConsumerGroup], classic: ClassicGroup, topics: GroupTopics) -> None:
     """Add the members of a classic group to an empty consumer group, with the assignments that they have.
 
     :raises ApiError: GROUP_ID_NOT_FOUND when the members' metadata cannot be decoded, or would be lost.
@@ -147,7 +147,7 @@ def can_downgrade(group: ConsumerGroup, config: BrokerConfig) -> bool:
     )
 
 
-def downgrade(change: Change, image: MetadataImage, *, now_ms: int) -> ClassicGroup:
+def downgrade(change: Change[ConsumerGroup], image: MetadataImage, *, now_ms: int) -> ClassicGroup:
     """Replace a consumer group, whose members all use the classic protocol, by a classic group with the same assignments."""
     group = change.group
     members = []

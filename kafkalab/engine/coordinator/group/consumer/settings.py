@@ -9,7 +9,7 @@ from kafkalab.engine.metadata.image import CONFIG_GROUP, MetadataImage
 
 
 class GroupSetting(Enum):
-    """A setting that groups can override: its name for a group, for the broker, and of the broker's bounds."""
+    """A setting that groups can override: its name for a group, for the broker, and of the broker's bounds if any."""
 
     SESSION_TIMEOUT = (
         "consumer.session.timeout.ms",
@@ -29,11 +29,37 @@ class GroupSetting(Enum):
         "group.consumer.min.assignment.interval.ms",
         "group.consumer.max.assignment.interval.ms",
     )
+    STREAMS_SESSION_TIMEOUT = (
+        "streams.session.timeout.ms",
+        "group.streams.session.timeout.ms",
+        "group.streams.min.session.timeout.ms",
+        "group.streams.max.session.timeout.ms",
+    )
+    STREAMS_HEARTBEAT_INTERVAL = (
+        "streams.heartbeat.interval.ms",
+        "group.streams.heartbeat.interval.ms",
+        "group.streams.min.heartbeat.interval.ms",
+        "group.streams.max.heartbeat.interval.ms",
+    )
+    STREAMS_ASSIGNMENT_INTERVAL = (
+        "streams.assignment.interval.ms",
+        "group.streams.assignment.interval.ms",
+        "group.streams.min.assignment.interval.ms",
+        "group.streams.max.assignment.interval.ms",
+    )
+    STREAMS_INITIAL_DELAY = ("streams.initial.rebalance.delay.ms", "group.streams.initial.rebalance.delay.ms", "", "")
+    STREAMS_STANDBY_REPLICAS = (
+        "streams.num.standby.replicas",
+        "group.streams.num.standby.replicas",
+        "",
+        "group.streams.max.standby.replicas",
+    )
 
     def value_for(self, group_id: str, config: BrokerConfig, image: MetadataImage) -> int:
-        """The value for a group in ms, within the bounds that the broker has now."""
+        """The value for a group, within the bounds that the broker has now."""
         name, default, low, high = self.value
         own = image.config(CONFIG_GROUP, group_id).get(name)
         if own is None:
             return config.get_int(default)
-        return min(max(int(own), config.get_int(low)), config.get_int(high))
+        value = max(int(own), config.get_int(low) if low else 0)
+        return min(value, config.get_int(high)) if high else value

@@ -5,8 +5,9 @@ from __future__ import annotations
 import uuid
 
 from kafkalab.engine.coordinator.group.consumer.assignors import ASSIGNORS, Subscriber
-from kafkalab.engine.coordinator.group.consumer.change import Change
+from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.partitions import target_to_record
+from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.offsets_topic import (
     ConsumerGroupTargetAssignmentMemberKey,
@@ -16,7 +17,7 @@ from kafkalab.engine.protocol.offsets_topic import (
 )
 
 
-def update_target(change: Change, image: MetadataImage, *, default_assignor: str, now_ms: int) -> None:
+def update_target(change: Change[ConsumerGroup], image: MetadataImage, *, default_assignor: str, now_ms: int) -> None:
     """Add the target assignment of the current group epoch to a change, as far as it differs from the previous one."""
     group = change.group
     ids_by_names: dict[frozenset[str], frozenset[uuid.UUID]] = {}

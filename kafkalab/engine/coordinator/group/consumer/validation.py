@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.coordinator.group.consumer.member import LEFT, STATIC_LEFT
+from kafkalab.engine.coordinator.group.epochs.member import LEFT, STATIC_LEFT
 
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import ConsumerGroupHeartbeatRequest

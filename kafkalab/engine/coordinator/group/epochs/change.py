@@ -1,22 +1,22 @@
-"""What a command changes in a consumer group."""
+"""What a command changes in a group."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Final
+from typing import Final, Generic
 
-from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
+from kafkalab.engine.coordinator.group.epochs.group import GroupT
 from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 
 
-class Change:
+class Change(Generic[GroupT]):
     """The records of one command. Each is replayed into the group as it is added, so that the rest of the command sees it.
 
     The log has the last word: if the records cannot be appended, :meth:`undo` takes them back.
     """
 
-    def __init__(self, group: ConsumerGroup) -> None:
+    def __init__(self, group: GroupT) -> None:
         self.group: Final = group
         self.state_before: Final = group.state
         self.records: Final[list[CoordinatorRecord]] = []

@@ -1,0 +1,54 @@
+"""Whether a broker serves the group protocols ``consumer`` and ``streams``, which need a setting and a feature level each."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.common.endpoints import address_text
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.features import upgrade_command
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
+
+if TYPE_CHECKING:
+    from kafkalab.engine.broker.services import BrokerServices
+
+_FEATURES: Final = {"consumer": "group.version", "streams": "streams.version"}
+
+
+def why_disabled(services: BrokerServices, ctx: RequestContext, protocol: str) -> str:
+    """Why this broker does not serve a protocol, with the remedy; empty if it does."""
+    if protocol not in services.config.get_list("group.coordinator.rebalance.protocols"):
+        text = translatable(
+            "The broker's group.coordinator.rebalance.protocols does not include {protocol}. Add it, and restart the broker."
+        )
+        return text.format(protocol=protocol)
+    feature = _FEATURES[protocol]
+    if services.image.features.get(feature, 0) >= 1:
+        return ""
+    broker = services.image.brokers.get(services.node_id)
+    address = None if broker is None else broker.listeners.get(ctx.connection.listener_name)
+    return translatable("This cluster's folder has {feature}=0. To enable the {protocol} protocol, run: {command}").format(
+        feature=feature, protocol=protocol, command=upgrade_command({feature: 1}, None if address is None else address_text(*address))
+    )
+
+
+def require_protocol(services: BrokerServices, ctx: RequestContext, protocol: str, group_id: str) -> None:
+    """Refuse a member's request if its protocol is not served.
+
+    :raises ApiError: UNSUPPORTED_VERSION.
+    """
+    if cause := why_disabled(services, ctx, protocol):
+        # Clients only say that the version is not supported.
+        services.sink.emit(
+            ConsumerProtocolRefused(
+                at_ms=services.clock.wall_ms(),
+                node_id=services.node_id,
+                group_id=group_id,
+                client_id=ctx.client_id,
+                cause=cause,
+                protocol=protocol,
+            )
+        )
+        raise ApiError(Errors.UNSUPPORTED_VERSION, cause)

@@ -1,0 +1,175 @@
+"""The epochs and members of a group, and what they allow to be done with its offsets."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from enum import StrEnum
+from typing import Any, ClassVar, Final, Generic, TypeVar
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.coordinator.group.epochs.member import MemberT
+from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit, PartitionOffset
+from kafkalab.engine.protocol.offsets_topic import GroupMemberRecordKey, GroupRecordKey
+from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
+
+INITIAL_EPOCH: Final = 1
+"""The epoch of a group before its first member. The first member gets a higher one."""
+CONSUMER_PROTOCOL_FROM: Final = 9
+"""The first OffsetCommit version that members with the consumer protocol may use."""
+
+
+class EpochGroup(ABC, Generic[MemberT]):
+    group_type: ClassVar[str]
+    protocol_type: ClassVar[str]
+    """The one that ListGroups returns."""
+    metadata_key: ClassVar[type[GroupRecordKey]]
+    """The record whose tombstone ends the group."""
+    member_keys: ClassVar[tuple[type[GroupMemberRecordKey], ...]]
+    """The records of a member in the order of their deletion: current assignment, target assignment, metadata."""
+
+    def __init__(self, group_id: str) -> None:
+        self.group_id: Final = group_id
+        self.epoch = INITIAL_EPOCH
+        """Incremented when a subscription or a topic changes."""
+        self.metadata_hash = 0
+        self.assignment_epoch = INITIAL_EPOCH
+        """The group epoch for which the target assignment was computed."""
+        self.assignment_timestamp = 0
+        """When it was computed, by the wall clock in ms; 0 if that is unknown."""
+        self.members: dict[str, MemberT] = {}
+        self.is_metadata_current = False
+        """Whether ``metadata_hash`` has been compared with the topics since they last changed."""
+        self.records: dict[RecordKey, RecordValue] = {}
+        """The latest record of each key."""
+        self._static: dict[str, str] = {}
+
+    def replay(self, key: RecordKey, value: RecordValue | None) -> RecordValue | None:
+        """Apply a record, and return the previous one with the same key."""
+        previous = self.records.pop(key, None)
+        if value is not None:
+            self.records[key] = value
+        return previous
+
+    def _put(self, member_id: str, member: MemberT | None) -> None:
+        old = self.members.get(member_id)
+        if old is not None and old.instance_id is not None and self._static.get(old.instance_id) == member_id:
+            del self._static[old.instance_id]
+        if member is None:
+            self.members.pop(member_id, None)
+        else:
+            self.members[member_id] = member
+            if member.instance_id is not None:
+                self._static[member.instance_id] = member_id
+
+    @property
+    @abstractmethod
+    def state(self) -> StrEnum: ...
+
+    @property
+    @abstractmethod
+    def subscribed_topics(self) -> frozenset[str]:
+        """The names of the topics on which the assignment depends."""
+
+    @abstractmethod
+    def tombstone_keys(self) -> list[RecordKey]:
+        """The keys of all records, in the order in which they can be deleted."""
+
+    @property
+    def is_empty(self) -> bool:
+        return not self.members
+
+    @property
+    def is_unused(self) -> bool:
+        """Whether there are no members. None can be about to join, as in a classic group."""
+        return not self.members
+
+    def static_member(self, instance_id: str | None) -> MemberT | None:
+        """The member with this instance id; None if there is none."""
+        member_id = None if instance_id is None else self._static.get(instance_id)
+        return None if member_id is None else self.members[member_id]
+
+    def member(self, member_id: str) -> MemberT:
+        """The member with this id.
+
+        :raises ApiError: UNKNOWN_MEMBER_ID.
+        """
+        member = self.members.get(member_id)
+        if member is None:
+            raise ApiError(Errors.UNKNOWN_MEMBER_ID, f"Member {member_id} is not a member of group {self.group_id}.")
+        return member
+
+    def static_member_or_raise(self, instance_id: str, member_id: str) -> MemberT:
+        """The static member with this instance id.
+
+        :raises ApiError: UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID when it has another member id.
+        """
+        member = self.static_member(instance_id)
+        if member is None:
+            raise ApiError(Errors.UNKNOWN_MEMBER_ID, f"Instance id {instance_id} is unknown.")
+        if member.member_id != member_id:
+            raise ApiError(
+                Errors.FENCED_INSTANCE_ID,
+                f"Static member {member_id} with instance id {instance_id} was fenced by member {member.member_id}.",
+            )
+        return member
+
+    # --- offsets -------------------------------------------------------------------------------
+
+    @abstractmethod
+    def is_subscribed_to(self, topic: str) -> bool:
+        """Whether members read a topic."""
+
+    @abstractmethod
+    def owned_since(self, member: MemberT, partition: PartitionOffset) -> int | None:
+        """The member epoch in which a partition was assigned; None if the member does not own it."""
+
+    @property
+    def offsets_age_from_ms(self) -> int:
+        """-1: the time from which an offset ages is that of its commit."""
+        return -1
+
+    def validate_offset_commit(self, commit: OffsetCommit) -> None:
+        """Check that an offset commit comes from a member with an epoch in which it owns the partitions.
+
+        :raises ApiError: when it does not.
+        """
+        if commit.generation < 0 and not self.members:
+            # A commit by the admin client, or by a consumer with manual assignment.
+            return
+        if commit.is_transactional and commit.generation == -1 and not commit.member_id and commit.group_instance_id is None:
+            # Transactional producers need not name the member.
+            return
+        member = self.member(commit.member_id)
+        if not commit.is_transactional and not member.is_classic and commit.version < CONSUMER_PROTOCOL_FROM:
+            raise ApiError(
+                Errors.UNSUPPORTED_VERSION,
+                f"OffsetCommit version {CONSUMER_PROTOCOL_FROM} or above must be used by members using the "
+                f"{self.group_type} group protocol",
+            )
+        if commit.generation == member.epoch:
+            return
+        stale = Errors.ILLEGAL_GENERATION if member.is_classic else Errors.STALE_MEMBER_EPOCH
+        if commit.generation > member.epoch:
+            raise ApiError(stale)
+        for partition in commit.partitions:
+            # The member may not have received its new epoch yet. That does not matter for partitions that it owned before.
+            since = self.owned_since(member, partition)
+            if since is None or commit.generation < since:
+                raise ApiError(stale)
+
+    def validate_offset_fetch(self, member_id: str | None, epoch: int) -> None:
+        """Check the epoch of a member that fetches offsets; administrators send none.
+
+        :raises ApiError: UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH, or ILLEGAL_GENERATION for a member with the classic protocol.
+        """
+        if member_id is None and epoch < 0:
+            return
+        member = self.member(member_id or "")
+        if epoch != member.epoch:
+            raise ApiError(Errors.ILLEGAL_GENERATION if member.is_classic else Errors.STALE_MEMBER_EPOCH)
+
+    def validate_offset_delete(self) -> None:
+        """Offsets can always be deleted, but for topics that members subscribe to."""
+
+
+GroupT = TypeVar("GroupT", bound=EpochGroup[Any])

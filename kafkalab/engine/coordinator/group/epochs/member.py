@@ -1,0 +1,53 @@
+"""A member of a consumer group or of a streams group."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from dataclasses import dataclass
+from typing import Final, TypeVar
+
+from kafkalab.engine.coordinator.group.consumer.states import MemberState
+from kafkalab.engine.protocol.record_parts import RecordValue
+
+LEFT: Final = -1
+"""The epoch with which a member leaves the group."""
+STATIC_LEFT: Final = -2
+"""The epoch with which a static member leaves for a while. It keeps its partitions until its session ends."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EpochMember(ABC):
+    """Each change makes a new object."""
+
+    member_id: str
+    instance_id: str | None = None
+    rack_id: str | None = None
+    client_id: str = ""
+    client_host: str = ""
+    rebalance_timeout_ms: int = -1
+    epoch: int = 0
+    previous_epoch: int = -1
+    state: MemberState = MemberState.STABLE
+
+    @property
+    def name(self) -> str:
+        """The name of the member in messages: its instance id if it has one, otherwise its member id."""
+        return self.instance_id or self.member_id
+
+    def has_reached(self, assignment_epoch: int) -> bool:
+        """Whether the member has its whole part of the target assignment."""
+        return self.state is MemberState.STABLE and self.epoch == assignment_epoch
+
+    @property
+    def is_classic(self) -> bool:
+        """Whether the member uses the classic protocol."""
+        return False
+
+    @abstractmethod
+    def metadata_record(self) -> RecordValue: ...
+
+    @abstractmethod
+    def assignment_record(self) -> RecordValue: ...
+
+
+MemberT = TypeVar("MemberT", bound=EpochMember)

@@ -1,0 +1,134 @@
+"""What the window learns of consumer groups and streams groups."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Mapping
+from enum import StrEnum
+from typing import Generic
+
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.coordinator.group.consumer.states import ConsumerGroupState
+from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
+from kafkalab.engine.coordinator.group.epochs.change import Change
+from kafkalab.engine.coordinator.group.epochs.group import GroupT
+from kafkalab.engine.coordinator.group.epochs.member import MemberT
+from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
+from kafkalab.engine.coordinator.shard import ShardContext
+from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel
+from kafkalab.engine.telemetry.rebalances import MemberStep
+from kafkalab.engine.telemetry.streams import StreamsFacts
+
+Places = tuple[tuple[str, int], ...]
+"""Topics and partitions, in order."""
+
+
+class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
+    """Makes the events and levels of one shard's groups of one type."""
+
+    def __init__(
+        self,
+        context: ShardContext,
+        groups: Mapping[str, GroupT],
+        topics: GroupTopics,
+        shared: GroupTelemetry,
+        *,
+        config: BrokerConfig,
+        node_id: int,
+    ) -> None:
+        self._context = context
+        self._groups = groups
+        self._topics = topics
+        self._shared = shared
+        self._config = config
+        self._node_id = node_id
+        shared.others.append(self)
+
+    def touch(self, group: GroupT) -> None:
+        """Report the group's level soon, because something has changed that is in no record."""
+        self._shared.touch_group(group.group_id)
+
+    def changed(self, group: GroupT, before: StrEnum, cause: str) -> None:
+        """Report the group's level soon, and its state if it is another one than before."""
+        self._shared.touch_group(group.group_id)
+        if group.state == before or self._groups.get(group.group_id) is not group:
+            return
+        if group.state == ConsumerGroupState.STABLE:
+            cause = translatable("every member has its partitions")
+        elif before == ConsumerGroupState.ASSIGNING and group.state == ConsumerGroupState.RECONCILING:
+            cause = translatable("the target assignment of epoch {epoch} was computed").format(epoch=group.assignment_epoch)
+        self._emit(group, before, group.state, cause)
+
+    def stepped(self, change: Change[GroupT], cause: str, silent_ms: int, *, is_late: bool) -> None:
+        """Report the members that a change concerns."""
+        group = change.group
+        if self._groups.get(group.group_id) is not group:
+            return
+        is_settled = group.state in (ConsumerGroupState.STABLE, ConsumerGroupState.EMPTY)
+        concerned = [member_id for key, _ in change.records if (member_id := getattr(key, "member_id", None)) is not None]
+        steps = []
+        for member_id in dict.fromkeys([*concerned, *(group.members if is_settled else ())]):
+            if (member := group.members.get(member_id)) is None:
+                steps.append(MemberStep(member_id, "gone", silent_ms=silent_ms, is_late=is_late))
+            else:
+                owned, target = self._owned(group, member), self._target(group, member)
+                steps.append(MemberStep(member_id, "active", member.instance_id or member.client_id, owned, target))
+        removal = cause if any(step.phase == "gone" for step in steps) else ""
+        self._shared.stepped(group.group_id, group.epoch, steps, cause, removal=removal, is_settled=is_settled)
+
+    def deleted(self, group: GroupT, cause: str) -> None:
+        """Report the deletion of a group."""
+        self._emit(group, ConsumerGroupState.EMPTY, ConsumerGroupState.DEAD, cause)
+
+    def _emit(self, group: GroupT, old: StrEnum, new: StrEnum, cause: str) -> None:
+        self._shared.emit(
+            group.group_id, str(old), str(new), generation=group.epoch, members=len(group.members), cause=cause, group_type=group.group_type
+        )
+
+    # --- levels --------------------------------------------------------------------------------
+
+    def ids(self) -> Iterable[str]:
+        return self._groups
+
+    def level_of(self, group_id: str) -> GroupLevel | None:
+        group = self._groups.get(group_id)
+        if group is None:
+            return None
+        return GroupLevel(
+            coordinator_id=self._node_id,
+            state=str(group.state),
+            generation=group.epoch,
+            protocol_type=group.protocol_type,
+            protocol=self._assignor(group),
+            leader_id="",
+            members=tuple(
+                GroupMemberLevel(
+                    member_id=member.member_id,
+                    instance_id=member.instance_id,
+                    client_id=member.client_id,
+                    client_host=member.client_host.removeprefix("/"),
+                    assignment=self._owned(group, member),
+                    epoch=member.epoch,
+                    target=self._target(group, member),
+                )
+                for member in group.members.values()
+            ),
+            coordinator_epoch=self._context.leader_epoch,
+            group_type=group.group_type,
+            assignment_epoch=group.assignment_epoch,
+            streams=self._streams(group),
+        )
+
+    @abstractmethod
+    def _owned(self, group: GroupT, member: MemberT) -> Places:
+        """What the member reads, including what it is giving up."""
+
+    @abstractmethod
+    def _target(self, group: GroupT, member: MemberT) -> Places: ...
+
+    @abstractmethod
+    def _assignor(self, group: GroupT) -> str: ...
+
+    def _streams(self, group: GroupT) -> StreamsFacts | None:
+        return None

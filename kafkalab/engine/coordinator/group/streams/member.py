@@ -1,0 +1,178 @@
+"""A member of a streams group, which is one stream thread, and its steps towards the target assignment."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Final, Protocol
+
+from kafkalab.engine.coordinator.group.consumer.states import MemberState
+from kafkalab.engine.coordinator.group.epochs.member import LEFT, EpochMember
+from kafkalab.engine.coordinator.group.streams.assignor import Task, TaskRoles
+from kafkalab.engine.protocol.offsets_topic import (
+    EpochedTasks,
+    KeyValue,
+    StreamsEndpoint,
+    StreamsGroupCurrentMemberAssignmentValue,
+    StreamsGroupMemberMetadataValue,
+)
+
+NO_TASKS: Final = TaskRoles()
+_STORED_STATES: Final = {MemberState.STABLE: 1, MemberState.UNREVOKED_PARTITIONS: 2, MemberState.UNRELEASED_PARTITIONS: 3}
+_STATES: Final = {number: state for state, number in _STORED_STATES.items()}
+
+
+class _TaskIds(Protocol):
+    @property
+    def subtopology_id(self) -> str: ...
+    @property
+    def partitions(self) -> Iterable[int]: ...
+
+
+def roles_of(*lists: Iterable[_TaskIds]) -> TaskRoles:
+    """The active, standby and warm-up tasks of a record or a message."""
+    return TaskRoles(*(frozenset((ids.subtopology_id, one) for ids in listed for one in ids.partitions) for listed in lists))
+
+
+def by_subtopology(tasks: Iterable[Task]) -> list[tuple[str, tuple[int, ...]]]:
+    """Tasks as records and messages list them, in order."""
+    grouped: dict[str, list[int]] = {}
+    for subtopology_id, partition in sorted(tasks):
+        grouped.setdefault(subtopology_id, []).append(partition)
+    return [(subtopology_id, tuple(partitions)) for subtopology_id, partitions in grouped.items()]
+
+
+def _each_role(operation: Callable[[frozenset[Task], frozenset[Task]], frozenset[Task]], left: TaskRoles, right: TaskRoles) -> TaskRoles:
+    return TaskRoles(*map(operation, left, right))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StreamsMember(EpochMember):
+    topology_epoch: int = -1
+    process_id: str = ""
+    endpoint: StreamsEndpoint | None = None
+    tags: tuple[KeyValue, ...] = ()
+
+    assigned: TaskRoles = NO_TASKS
+    revoking: TaskRoles = NO_TASKS
+    """Tasks that the member has been told to give up and may still run."""
+    active_since: Mapping[Task, int] = field(default_factory=dict)
+    """The member epoch in which each active task was assigned."""
+
+    @property
+    def held(self) -> TaskRoles:
+        """The tasks that the member may be running."""
+        return _each_role(frozenset.union, self.assigned, self.revoking)
+
+    def owns_only_assigned(self, reported: TaskRoles | None) -> bool:
+        return reported is not None and all(map(frozenset.issubset, reported, self.assigned))
+
+    def reconciled(
+        self, target: TaskRoles, target_epoch: int, reported: TaskRoles | None, is_blocked: Callable[[Task, bool], bool]
+    ) -> StreamsMember:
+        """The member after its next step. It gives up tasks before it enters the target's epoch, and takes new ones as they get free.
+
+        :param reported: what the member says that it runs; None if that has not changed.
+        :param is_blocked: whether other members keep this one from taking a task, as an active one or not.
+        """
+
+        def may_run(tasks: TaskRoles) -> bool:
+            return any(tasks) and (reported is None or any(_each_role(frozenset.intersection, tasks, reported)))
+
+        if self.has_reached(target_epoch) or may_run(self.revoking):
+            return self
+        kept = _each_role(frozenset.intersection, self.assigned, target)
+        lost = _each_role(frozenset.difference, self.assigned, target)
+        if may_run(lost):
+            # After an earlier revocation, a new epoch tells the two apart.
+            epoch = self.epoch + (self.state is MemberState.UNREVOKED_PARTITIONS)
+            return self._stepped(MemberState.UNREVOKED_PARTITIONS, epoch, kept, lost)
+        free = (
+            frozenset(task for task in wanted if task in own or not is_blocked(task, is_active))
+            for wanted, own, is_active in zip(target, kept, (True, False, False), strict=True)
+        )
+        assigned = TaskRoles(*free)
+        return self._stepped(MemberState.STABLE if assigned == target else MemberState.UNRELEASED_PARTITIONS, target_epoch, assigned)
+
+    def _stepped(self, state: MemberState, epoch: int, assigned: TaskRoles, revoking: TaskRoles = NO_TASKS) -> StreamsMember:
+        before = self.assigned.active
+        return replace(
+            self,
+            state=state,
+            epoch=epoch,
+            previous_epoch=self.previous_epoch if epoch == self.epoch else self.epoch,
+            assigned=assigned,
+            revoking=revoking,
+            active_since={task: self.active_since[task] if task in before else epoch for task in assigned.active | revoking.active},
+        )
+
+    # --- records -------------------------------------------------------------------------------
+
+    def with_metadata(self, value: StreamsGroupMemberMetadataValue) -> StreamsMember:
+        return replace(
+            self,
+            instance_id=value.instance_id,
+            rack_id=value.rack_id,
+            client_id=value.client_id,
+            client_host=value.client_host,
+            rebalance_timeout_ms=value.rebalance_timeout_ms,
+            topology_epoch=value.topology_epoch,
+            process_id=value.process_id,
+            endpoint=value.user_endpoint,
+            tags=value.client_tags,
+        )
+
+    def with_assignment(self, value: StreamsGroupCurrentMemberAssignmentValue | None) -> StreamsMember:
+        """The member with its epoch and tasks; None takes them away."""
+        if value is None:
+            return replace(self, epoch=LEFT, previous_epoch=LEFT, assigned=NO_TASKS, revoking=NO_TASKS, active_since={})
+        since: dict[Task, int] = {}
+        for ids in (*value.active_tasks, *value.active_tasks_pending_revocation):
+            # Kafka 4.1 stored no epochs of tasks.
+            epochs = dict(zip(ids.partitions, ids.assignment_epochs or (), strict=False))
+            since |= {(ids.subtopology_id, one): epochs.get(one, max(value.member_epoch, 0)) for one in ids.partitions}
+        return replace(
+            self,
+            epoch=value.member_epoch,
+            previous_epoch=value.previous_member_epoch,
+            state=_STATES.get(value.state, MemberState.UNKNOWN),
+            assigned=roles_of(value.active_tasks, value.standby_tasks, value.warmup_tasks),
+            revoking=roles_of(
+                value.active_tasks_pending_revocation, value.standby_tasks_pending_revocation, value.warmup_tasks_pending_revocation
+            ),
+            active_since=since,
+        )
+
+    def metadata_record(self) -> StreamsGroupMemberMetadataValue:
+        return StreamsGroupMemberMetadataValue(
+            instance_id=self.instance_id,
+            rack_id=self.rack_id,
+            client_id=self.client_id,
+            client_host=self.client_host,
+            rebalance_timeout_ms=self.rebalance_timeout_ms,
+            topology_epoch=self.topology_epoch,
+            process_id=self.process_id,
+            user_endpoint=self.endpoint,
+            client_tags=self.tags,
+        )
+
+    def assignment_record(self) -> StreamsGroupCurrentMemberAssignmentValue:
+        def listed(tasks: frozenset[Task], since: Mapping[Task, int] | None = None) -> tuple[EpochedTasks, ...]:
+            return tuple(
+                EpochedTasks(
+                    subtopology_id=name, partitions=numbers, assignment_epochs=tuple(since[name, one] for one in numbers) if since else ()
+                )
+                for name, numbers in by_subtopology(tasks)
+            )
+
+        return StreamsGroupCurrentMemberAssignmentValue(
+            member_epoch=self.epoch,
+            previous_member_epoch=self.previous_epoch,
+            state=_STORED_STATES.get(self.state, self.state),
+            active_tasks=listed(self.assigned.active, self.active_since),
+            standby_tasks=listed(self.assigned.standby),
+            warmup_tasks=listed(self.assigned.warmup),
+            active_tasks_pending_revocation=listed(self.revoking.active, self.active_since),
+            standby_tasks_pending_revocation=listed(self.revoking.standby),
+            warmup_tasks_pending_revocation=listed(self.revoking.warmup),
+        )

@@ -1,0 +1,27 @@
+"""The states of a streams group, as Kafka names them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import StrEnum
+from types import MappingProxyType
+from typing import Final
+
+
+class StreamsGroupState(StrEnum):
+    """The states of a consumer group, and one more."""
+
+    EMPTY = "Empty"
+    NOT_READY = "NotReady"
+    """Topics of the topology are missing or have the wrong numbers of partitions."""
+    ASSIGNING = "Assigning"
+    RECONCILING = "Reconciling"
+    STABLE = "Stable"
+    DEAD = "Dead"
+
+
+_LIVING: Final = frozenset(StreamsGroupState) - {StreamsGroupState.DEAD}
+VALID_PREVIOUS: Final[Mapping[StreamsGroupState, frozenset[StreamsGroupState]]] = MappingProxyType(
+    {state: _LIVING - {state} if state in _LIVING else frozenset({StreamsGroupState.EMPTY}) for state in StreamsGroupState}
+)
+"""The valid previous states of each state. The window draws this table."""
