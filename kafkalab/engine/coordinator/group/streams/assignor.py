@@ -1,8 +1,14 @@
-"""The sticky task assignor."""
+"""The sticky task assignor.
+
+Members get equal numbers of active tasks, give or take one. Within that, a task stays where it was, or goes to a member that
+has its state as a standby. No process holds a task twice, because its threads share one state directory.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+import heapq
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 
 Task = tuple[str, int]
@@ -25,6 +31,48 @@ class TaskCandidate(NamedTuple):
     """Its part of the previous target assignment."""
 
 
+class _Placement:
+    """The tasks that have been given out so far."""
+
+    def __init__(self, members: Mapping[str, TaskCandidate]) -> None:
+        self.process_of = {member_id: members[member_id].process_id for member_id in sorted(members)}
+        self.load = dict.fromkeys(self.process_of, 0)
+        self.processes_with: dict[Task, set[str]] = {}
+        self.active: dict[str, set[Task]] = {member_id: set() for member_id in members}
+        self.standby: dict[str, set[Task]] = {member_id: set() for member_id in members}
+
+    def give(self, member_id: str, task: Task) -> None:
+        """The first copy of a task is the active one."""
+        (self.standby if task in self.processes_with else self.active)[member_id].add(task)
+        self.processes_with.setdefault(task, set()).add(self.process_of[member_id])
+        self.load[member_id] += 1
+
+    def give_to_least_loaded(self, tasks: Iterable[Task]) -> None:
+        """Among members with equal loads, that of the process with the fewest tasks for each thread comes first."""
+        threads: dict[str, list[tuple[int, str]]] = {}
+        totals: Counter[str] = Counter()
+        for member_id, load in self.load.items():
+            heapq.heappush(threads.setdefault(self.process_of[member_id], []), (load, member_id))
+            totals[self.process_of[member_id]] += load
+
+        def rank(process: str) -> tuple[int, float, str]:
+            return threads[process][0][0], totals[process] / len(threads[process]), process
+
+        processes = sorted(map(rank, threads))
+        for task in tasks:
+            passed = []
+            while processes[0][2] in self.processes_with.get(task, ()):
+                passed.append(heapq.heappop(processes))
+            process = processes[0][2]
+            load, member_id = threads[process][0]
+            self.give(member_id, task)
+            totals[process] += 1
+            heapq.heapreplace(threads[process], (load + 1, member_id))
+            heapq.heapreplace(processes, rank(process))
+            for entry in passed:
+                heapq.heappush(processes, entry)
+
+
 def assign(
     members: Mapping[str, TaskCandidate], task_counts: Mapping[str, int], stateful: Collection[str], *, standby_replicas: int
 ) -> dict[str, TaskRoles]:
@@ -33,4 +81,34 @@ def assign(
     :param task_counts: by subtopology id.
     :param stateful: the ids of the subtopologies that have changelog topics. Only their tasks get standbys.
     """
-    raise NotImplementedError
+    if not members:
+        return {}
+    placement = _Placement(members)
+    was_active: dict[Task, list[str]] = {}
+    was_standby: dict[Task, list[str]] = {}
+    for member_id in placement.process_of:
+        for holders, held in ((was_active, members[member_id].previous.active), (was_standby, members[member_id].previous.standby)):
+            for task in held:
+                holders.setdefault(task, []).append(member_id)
+    # By partition first, so that a member that has too many tasks keeps some of each subtopology.
+    tasks = sorted(((name, one) for name, count in task_counts.items() for one in range(count)), key=lambda task: task[::-1])
+
+    share, spare = divmod(len(tasks), len(members))
+    for holders in (was_active, was_standby):
+        for task in tasks:
+            holder = min(holders.get(task, ()), key=placement.load.__getitem__, default=None)
+            if holder is not None and task not in placement.processes_with and placement.load[holder] < share + bool(spare):
+                spare -= placement.load[holder] == share
+                placement.give(holder, task)
+    placement.give_to_least_loaded(sorted(task for task in tasks if task not in placement.processes_with))
+
+    copies = min(1 + standby_replicas, len(set(placement.process_of.values())))
+    with_state = [task for task in tasks if task[0] in stateful]
+    share = -(-(len(tasks) + len(with_state) * (copies - 1)) // len(members))
+    for task in with_state:
+        processes = placement.processes_with[task]
+        for member_id in (*was_active.get(task, ()), *was_standby.get(task, ())):
+            if len(processes) < copies and placement.process_of[member_id] not in processes and placement.load[member_id] < share:
+                placement.give(member_id, task)
+    placement.give_to_least_loaded([task for task in sorted(with_state) for _ in range(copies - len(placement.processes_with[task]))])
+    return {one: TaskRoles(frozenset(placement.active[one]), frozenset(placement.standby[one])) for one in members}

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Any, Final
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.streams.assignor import Task, TaskRoles
 from kafkalab.engine.coordinator.group.streams.description import description_body
-from kafkalab.engine.coordinator.group.streams.group import ASSIGNOR, StreamsGroup, sources_of
+from kafkalab.engine.coordinator.group.streams.group import ASSIGNOR, StreamsGroup
 from kafkalab.engine.coordinator.group.streams.member import StreamsMember, by_subtopology
+from kafkalab.engine.coordinator.group.streams.topology import sources_of
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.offsets_topic import InternalTopic, KeyValue, StreamsEndpoint
 

@@ -10,7 +10,7 @@ from kafkalab.engine.coordinator.group.offset_commit import PartitionOffset
 from kafkalab.engine.coordinator.group.streams.assignor import Task, TaskRoles
 from kafkalab.engine.coordinator.group.streams.member import NO_TASKS, StreamsMember, roles_of
 from kafkalab.engine.coordinator.group.streams.states import StreamsGroupState
-from kafkalab.engine.coordinator.group.streams.topology import ConfiguredTopology, StreamsStatus, StreamsStatusCode
+from kafkalab.engine.coordinator.group.streams.topology import ConfiguredTopology, StreamsStatus, StreamsStatusCode, sources_of
 from kafkalab.engine.protocol.offsets_topic import (
     StreamsGroupCurrentMemberAssignmentKey,
     StreamsGroupCurrentMemberAssignmentValue,
@@ -40,11 +40,6 @@ StreamsGroupKey = (
 )
 """The keys of a streams group's records."""
 _NO_METADATA: Final = StreamsGroupMetadataValue(epoch=INITIAL_EPOCH, metadata_hash=0)
-
-
-def sources_of(subtopology: Subtopology) -> tuple[str, ...]:
-    """The topics that a subtopology's tasks read."""
-    return (*subtopology.source_topics, *(topic.name for topic in subtopology.repartition_source_topics))
 
 
 class StreamsGroup(EpochGroup[StreamsMember]):

@@ -51,6 +51,13 @@ if TYPE_CHECKING:
 
 ACCEPTABLE_RECOVERY_LAG: Final = 10_000
 """In records; the default of Kafka 4.4. It concerns warm-up tasks, which neither Kafka nor this coordinator assigns."""
+UNCHANGED: Final[StreamsGroupHeartbeatResponse.Body] = {
+    "active_tasks": None,
+    "standby_tasks": None,
+    "warmup_tasks": None,
+    "partitions_by_user_endpoint": None,
+}
+"""A list that a response leaves out is encoded as an empty one, which would take the member's tasks away."""
 CreateTopics = Callable[[Sequence[InternalTopic]], str]
 """Asks for internal topics in the client's name. Returns why that has failed, if it has."""
 
@@ -80,7 +87,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
                 body, cause = self._leave(change, request)
             else:
                 body, cause = self._beat(change, caller, request, topology, create_topics)
-        self.append(change, lambda error: respond({"error_code": error} if error else body), cause)
+        self.append(change, lambda error: respond(UNCHANGED | ({"error_code": error} if error else body)), cause)
 
     def _replace_classic(self, change: Change[StreamsGroup], classic: ClassicGroup) -> None:
         """Only an application that has stopped can change its protocol. It keeps its offsets."""
@@ -133,6 +140,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         # The member may have missed the response with its tasks.
         if is_joining or after.assigned != before.assigned or reported not in (None, after.assigned):
             body |= task_lists(after.assigned)
+        if group.problem is not None:
+            return body, group.problem.detail
         if is_joining:
             return body, translatable("member {member} joined").format(member=after.name)
         return body, translatable("the topology's topics or the group's settings changed")
@@ -239,7 +248,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             targets = assign(
                 {member_id: TaskCandidate(member.process_id, group.target_of(member_id)) for member_id, member in group.members.items()},
                 configured.task_counts,
-                [name for name, part in group.subtopologies.items() if part.state_changelog_topics],
+                {name for name, part in group.subtopologies.items() if part.state_changelog_topics},
                 standby_replicas=self._setting(group.group_id, GroupSetting.STREAMS_STANDBY_REPLICAS),
             )
         for member_id, target in targets.items():

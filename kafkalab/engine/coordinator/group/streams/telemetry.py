@@ -10,6 +10,7 @@ from kafkalab.engine.coordinator.group.streams.assignor import Task
 from kafkalab.engine.coordinator.group.streams.describe import partitions_of
 from kafkalab.engine.coordinator.group.streams.group import ASSIGNOR, StreamsGroup
 from kafkalab.engine.coordinator.group.streams.member import StreamsMember
+from kafkalab.engine.coordinator.group.streams.topology import copartitioned
 from kafkalab.engine.protocol.offsets_topic import Subtopology
 from kafkalab.engine.telemetry.streams import InstanceTasks, StreamsFacts, SubtopologyFacts
 
@@ -39,23 +40,13 @@ class StreamsGroupTelemetry(EpochGroupTelemetry[StreamsGroup, StreamsMember]):
 
 
 def _subtopology(part: Subtopology, tasks: int) -> SubtopologyFacts:
-    repartitioned = tuple(topic.name for topic in part.repartition_source_topics)
     return SubtopologyFacts(
         subtopology_id=part.subtopology_id,
         source_topics=part.source_topics,
-        repartition_sources=repartitioned,
+        repartition_sources=tuple(topic.name for topic in part.repartition_source_topics),
         repartition_sinks=part.repartition_sink_topics,
         changelogs=tuple(topic.name for topic in part.state_changelog_topics),
-        copartitioned=tuple(
-            # A coordinator of Apache Kafka may have stored indexes that it had not checked.
-            tuple(
-                name
-                for names, indexes in ((part.source_topics, one.source_topics), (repartitioned, one.repartition_source_topics))
-                for index in indexes
-                for name in names[index : index + 1]
-            )
-            for one in part.copartition_groups
-        ),
+        copartitioned=tuple(copartitioned(part)),
         tasks=tasks,
     )
 
