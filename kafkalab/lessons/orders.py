@@ -8,8 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.engine.cluster.command import Call, Kind
+from kafkalab.engine.cluster.command import Call, Kind, commands_of
 from kafkalab.engine.cluster.commands import COMMANDS
+from kafkalab.engine.cluster.java_commands import JavaCommands
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
@@ -20,7 +21,9 @@ from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
 
 SECONDS_MAX: Final = 600
 NUMBER_MAX: Final = 1e12
-_BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values())}
+_OF_JAVA: Final = commands_of(JavaCommands)
+"""Their settings name files, addresses and code, so a lesson could reach beyond its own cluster."""
+_BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values()) if command.name not in _OF_JAVA}
 _NAME: Final = re.compile(r"[a-z][a-z0-9_-]*")
 
 

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import os
-import re
 import threading
 from collections.abc import Mapping
-from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.cluster.arguments import check_types, setting_text
@@ -21,8 +19,6 @@ if TYPE_CHECKING:
 
 JAVA_TIMEOUT_S: Final = 120.0
 """A worker needs 7 s of processor time. A new instance of an application may first wait for the session of a killed one to end."""
-PLAIN_FILE_NAME: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,63}\.txt")
-LINES_MAX: Final = 1_000_000
 _making: Final = threading.Lock()
 
 
@@ -122,23 +118,6 @@ class JavaCommands:
         """Create a connector, or replace its settings, through a worker of :meth:`start_connect`. Its tasks start a moment later."""
         check_types(HostError, str, connector=connector)
         self._own_java().create_connector(connector, _given(config), timeout)
-
-    @command("Append to {file}", title="Append lines to a file", tip="The file is in the workers' folder, where a file source can read it.")
-    def append_lines(self, file: str, line: str, *, count: int = 1) -> None:
-        """Append a line ``count`` times to a ``.txt`` file in the workers' working directory."""
-        check_types(HostError, str, file=file, line=line)
-        if not PLAIN_FILE_NAME.fullmatch(file) or not 0 <= count <= LINES_MAX:
-            raise HostError(
-                translatable("Give a name such as test.txt, without a folder, and at most {count} lines.").format(count=LINES_MAX)
-            )
-        folder = next((one.folder for one in self.java_programs.values() if one.folder), None)
-        if folder is None:
-            raise HostError(translatable("No Connect worker is running. Start one first."))
-        try:
-            with Path(folder, file).open("ab") as lines:
-                lines.writelines([f"{line}\n".encode(errors="replace")] * count)
-        except OSError as e:
-            raise HostError(translatable("Could not write to {topic}: {reason}").format(topic=file, reason=e)) from e
 
     @property
     def java_programs(self) -> dict[str, JavaProgram]:

@@ -34,6 +34,7 @@ _NEED_NODES: Final = (
     "requests.",
     "rules.",
     "findings.",
+    "java.",
 )
 _CHANGE: Final = ("command.", "topic.create", "topic.delete", "partition.", "cluster.elect")
 """The beginnings of the names of actions. Features refuse their own changes, and the host refuses every command."""

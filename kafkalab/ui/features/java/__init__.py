@@ -1,0 +1,1 @@
+"""The Connect workers and word counts that the cluster runs."""

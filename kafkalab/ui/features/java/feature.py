@@ -1,0 +1,56 @@
+"""Adds the actions that start a Connect worker and a word count, and the tab Java programs, which a cluster has once it runs one."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.engine.telemetry.java import JavaKind
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import CONNECT
+from kafkalab.ui.shell.changes.actions import add_change
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.shell.stage import CLUSTER
+from kafkalab.ui.widgets.actions import Action
+
+TAB: Final = "java"
+ON_PROGRAMS: Final = ("kill_java", "stop_java", "restart_java", "remove_java")
+"""The commands of the tab's buttons."""
+
+
+def install(context: WindowContext) -> None:
+    """A start asks before a download, however it was ordered."""
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.java.view import JavaView
+
+        return JavaView(context)
+
+    def ask(kind: JavaKind, order: Order) -> None:
+        from kafkalab.ui.features.java.jars_dialog import with_java
+
+        if order.asked.values["download"] or context.cluster.attachment is not None:
+            order.send()
+        else:
+            with_java(context, kind, order.send, order.asked.values["kafka_home"])
+
+    def is_offered() -> bool:
+        return bool(context.cluster.java.by_name)
+
+    for kind, command, title, places in (
+        (JavaKind.CONNECT, "start_connect", tr("Start a Connect worker"), [CONNECT]),
+        (JavaKind.WORD_COUNT, "start_word_count", tr("Start a word count"), []),
+    ):
+        context.questions.add(command, partial(ask, kind))
+        add_change(
+            context, Action(f"java.{command}", title, partial(context.order, call(command)), order=70, on=places, commands=[command])
+        )
+    show = partial(context.show_page, CLUSTER, TAB)
+    context.registry.add(
+        Action("java.show", tr("Java programs"), show, menu="Cluster", order=71, on=[CONNECT], commands=ON_PROGRAMS, is_offered=is_offered)
+    )
+    context.add_tab(CLUSTER, TAB, tr("Java programs"), build, order=45, help_page="connect.md#in-the-window").is_offered = is_offered

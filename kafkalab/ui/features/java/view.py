@@ -1,0 +1,173 @@
+"""The table of Java programs, with the buttons and the log of the selected one."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt, QTimer, QUrl
+from PySide6.QtGui import QDesktopServices
+from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QSplitter, QWidget
+
+from kafkalab.engine.telemetry.java import JavaProgram, JavaState
+from kafkalab.ui.bridge.calls import call, tip_of
+from kafkalab.ui.bridge.java import read_java_log
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.itemmodels.tables import Column, TableModel
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.java import JAVA_SIGNS
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.fonts import MONO_FAMILY
+from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import STRETCH, hbox, set_background, vbox
+from kafkalab.ui.widgets.form import reason_of
+from kafkalab.ui.widgets.row_table import RowTable
+
+LOG_INTERVAL_MS: Final = 1_000
+_STATES: Final = {
+    JavaState.STARTING: translatable("starting"),
+    JavaState.RUNNING: translatable("running"),
+    JavaState.STOPPING: translatable("stopping"),
+    JavaState.STOPPED: translatable("stopped"),
+    JavaState.KILLED: translatable("killed"),
+    JavaState.FAILED: translatable("failed"),
+}
+COLUMNS: Final[tuple[Column[JavaProgram], ...]] = (
+    Column(translatable("Name"), lambda one: one.name, name=True),
+    Column(
+        translatable("State"), lambda one: f"{JAVA_SIGNS[one.state][0]} {tr(_STATES[one.state])}", tone=lambda one: JAVA_SIGNS[one.state][1]
+    ),
+    Column(translatable("Group"), lambda one: one.group),
+    Column(translatable("REST address"), lambda one: one.url, mono=True),
+    Column(translatable("Process"), lambda one: str(one.pid) if one.is_alive else "", mono=True),
+)
+
+
+class JavaView(StageView):
+    """The table follows the model. The log is asked of the running cluster while it is on show."""
+
+    PARTS = (Part.JAVA,)
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__()
+        self._context = context
+        self._model: TableModel[JavaProgram] = TableModel(COLUMNS, lambda one: one.name, lambda one: None, self)
+        self.table = RowTable(self._model, tr("Java programs"), widths=(160, 110, 170, 210, 90))
+        self.table.selectionModel().selectionChanged.connect(lambda *_: self._show_selected())
+        self.buttons: Final[dict[str, QPushButton]] = {}
+        for command, text in (
+            ("kill_java", tr("Kill")),
+            ("stop_java", tr("Stop")),
+            ("restart_java", tr("Restart")),
+            ("remove_java", tr("Remove")),
+        ):
+            self.buttons[command] = button = QPushButton(text)
+            button.setToolTip(visible_lines(tip_of(command, f"lab.{command}(…)")))
+            button.clicked.connect(partial(self._order, command))
+        self._plugins, self._files = QPushButton(tr("Plug-in folder")), QPushButton(tr("File folder"))
+        self._plugins.setToolTip(visible_lines(tr("Put each plug-in into a subfolder, and restart the worker")))
+        self._files.setToolTip(visible_lines(tr("File connectors look here for files that are named without a folder")))
+        self._plugins.clicked.connect(lambda: self._open_folder("plugins"))
+        self._files.clicked.connect(lambda: self._open_folder("folder"))
+        self.failure = label("", "error", selectable=True, wrap=True)
+        self.filter = QLineEdit(placeholderText=tr("Filter the log"), clearButtonEnabled=True)
+        self.filter.setAccessibleName(tr("Filter the log"))
+        self.filter.textChanged.connect(lambda _: self._show_lines())
+        self.log = QPlainTextEdit(readOnly=True, tabChangesFocus=True, lineWrapMode=QPlainTextEdit.LineWrapMode.NoWrap)
+        self.log.setAccessibleName(tr("The program's log"))
+        self.log.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
+        self._lines: list[str] = []
+        self._reading: Job | None = None
+        timer = QTimer(self, interval=LOG_INTERVAL_MS)
+        timer.timeout.connect(self._read_log)
+        timer.start()
+
+        starts = (ActionButton(context.registry[f"java.{name}"]) for name in ("start_connect", "start_word_count"))
+        above, below, halves = QWidget(), QWidget(), QSplitter(Qt.Orientation.Vertical, childrenCollapsible=False)
+        head = hbox(*self.buttons.values(), STRETCH, *starts, margins=(DOCK_PADDING, 12, DOCK_PADDING, 8), spacing=6)
+        vbox(head, (self.table, 1), on=above, margins=0, spacing=0)
+        vbox(
+            self.failure,
+            hbox((self.filter, 1), self._plugins, self._files, spacing=6),
+            (self.log, 1),
+            on=below,
+            margins=DOCK_PADDING,
+            spacing=8,
+        )
+        for half in (above, below):
+            halves.addWidget(half)
+            set_background(half, "stage")
+        halves.setSizes([180, 420])
+        vbox(halves, on=self, margins=0)
+        self.refresh()
+
+    @property
+    def selected(self) -> JavaProgram | None:
+        """The program of the selected row."""
+        return next((self._model.rows[index.row()] for index in self.table.selectionModel().selectedRows()), None)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Apply a theme."""
+        self.table.set_theme(theme)
+
+    def refresh(self) -> None:
+        """Show the present programs, and select the last one that is new."""
+        super().refresh()
+        known, programs = {one.name for one in self._model.rows}, list(self._context.cluster.java.by_name.values())
+        self._model.set_rows(programs)
+        if programs and (programs[-1].name not in known or self.selected is None):
+            self.table.selectRow(len(programs) - 1)
+        self._show_selected()
+
+    def _show_selected(self) -> None:
+        program, is_live = self.selected, not self._context.is_past
+        for command, button in self.buttons.items():
+            button.setEnabled(is_live and program is not None and (program.is_alive or command in ("restart_java", "remove_java")))
+        for button in (self._plugins, self._files):
+            # The folders in a recording are those of another machine.
+            button.setVisible(self._context.has_cluster and program is not None and bool(program.plugins))
+        self.failure.setText(tr_message(program.failure) if program is not None else "")
+        self.failure.setVisible(bool(self.failure.text()))
+        if self._reading is not None:
+            self._reading.cancel()
+        self._reading = None
+        self._read_log()
+
+    def _order(self, command: str, *_: object) -> None:
+        if (program := self.selected) is not None:
+            self._context.order(call(command, program.name))
+
+    def _open_folder(self, field: str) -> None:
+        if (program := self.selected) is not None:
+            QDesktopServices.openUrl(QUrl.fromLocalFile(getattr(program, field)))
+
+    def _read_log(self) -> None:
+        context, program = self._context, self.selected
+        if program is None or context.is_past:
+            self._take_lines([], tr("Only the running cluster has the log.") if context.is_past else "")
+        elif self.isVisible() and (self._reading is None or not self._reading.is_running):
+            self._reading = context.jobs.start(
+                lambda job: read_java_log(context.gateway, program.name),
+                owner=self,
+                on_result=self._take_lines,
+                on_error=lambda error: self._take_lines([], reason_of(error)),
+            )
+
+    def _take_lines(self, lines: list[str], why_none: str = "") -> None:
+        self.log.setPlaceholderText(why_none)
+        # New lines would take away the text that the user is about to copy.
+        if lines != self._lines and not (lines and self.log.hasFocus() and self.log.textCursor().hasSelection()):
+            self._lines = lines
+            self._show_lines()
+
+    def _show_lines(self) -> None:
+        wanted, down, across = self.filter.text().casefold(), self.log.verticalScrollBar(), self.log.horizontalScrollBar()
+        place, left, follows = down.value(), across.value(), down.value() == down.maximum()
+        self.log.setPlainText(visible_lines("\n".join(line.expandtabs(4) for line in self._lines if wanted in line.casefold())))
+        down.setValue(down.maximum() if follows else place)
+        across.setValue(left)

@@ -1,0 +1,60 @@
+"""Starting a worker in the window, on a played Java."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from kafkalab import Lab
+from kafkalab.ui.features.java.jars_dialog import JarsDialog
+from kafkalab.ui.features.java.view import JavaView
+from tests.support.fakes.java import JARS, JavaMachine, java_machine
+from tests.support.window.accessibility import obstacles
+from tests.support.window.clicks import click
+from tests.support.window.live_window import LiveWindow, open_window
+
+pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
+
+
+@pytest.fixture
+def staged(qapp: QApplication, tmp_path: Path) -> Iterator[tuple[LiveWindow, JavaMachine]]:
+    with java_machine(tmp_path) as machine, Lab(brokers=1, controllers=1) as lab, open_window(lab, tmp_path) as live:
+        yield live, machine
+
+
+def test_from_no_java_to_a_killed_worker(staged: tuple[LiveWindow, JavaMachine]) -> None:
+    live, machine = staged
+    window = live.window
+    programs = window.context.cluster.java.by_name
+    machine.install_java("11.0.2")
+    live.trigger("java.start_connect")
+    live.wait(lambda: "is Java 11, which is too old" in window.stage.banner.text())
+
+    machine.install_java("17")
+    live.trigger("java.start_connect")
+    live.wait(lambda: window.findChild(JarsDialog))
+    dialog = window.findChild(JarsDialog)
+    assert dialog.submit_button.text() == "Download 1 MB" and machine.asked == []
+    dialog.use_folder(machine.folder)
+    assert "Apache Kafka 4 or newer" in dialog.status.text()
+    machine.served = dict.fromkeys(JARS, b"rubbish")
+    click(dialog.submit_button)
+    live.wait(lambda: "wrong checksum" in dialog.status.text())
+    assert not programs and machine.cached == []
+
+    machine.served = dict(JARS)
+    click(dialog.submit_button)
+    live.wait(lambda: programs and programs["connect-1"].state == "running")
+    live.trigger("java.show")
+    view = window.stage.tab.content()
+    assert isinstance(view, JavaView) and not obstacles(view)
+    live.wait(lambda: "ConnectDistributed" in view.log.toPlainText())
+    view.filter.setText("no such line")
+    assert view.log.toPlainText() == ""
+    click(view.buttons["kill_java"])
+    live.wait(lambda: view.selected.state == "killed" and not view.buttons["stop_java"].isEnabled())
+    click(view.buttons["remove_java"])
+    live.wait(lambda: not programs)
