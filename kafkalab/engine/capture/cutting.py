@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from kafkalab.engine.capture.frames import Gap
 from kafkalab.engine.log.disk.region import FileRegion
-from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, HEADER_BYTES, LENGTH_FIELD_END
+from kafkalab.engine.record.batch import BATCH_LENGTH_MIN, CODEC_MASK, HEADER_BYTES, LENGTH_FIELD_END, read_header
 
 WHOLE_BYTES_MAX: Final = 2_048
 """A frame up to this size is never cut."""
@@ -30,6 +30,8 @@ class Cutter:
     """Cuts the frames of one connection."""
 
     def __init__(self) -> None:
+        self.hides_compressed = False
+        """Whether the records may have secrets, which cannot be found in a compressed batch. Then frames of any size are cut."""
         self._allowance_bytes = 0.0
         self._filled_ms = float("-inf")
         self._headers_left = 0
@@ -61,10 +63,10 @@ class Cutter:
                 before, at = chunk[at:found], found + size
             parts.append(before)
             position += len(before)
-            end = 0
+            end, is_secret = 0, self.hides_compressed and _has_compressed(_read(records, 0, RECORD_BYTES_MAX))
             pieces = (
                 self._pieces(records, RECORD_BYTES_MAX // len(record_sets))
-                if allowance_bytes > 0
+                if allowance_bytes > 0 and not is_secret
                 else ((0, _read(records, 0, HEADER_BYTES)),)
             )
             for start, piece in pieces:
@@ -99,6 +101,15 @@ class Cutter:
             header = _read(records, at, HEADER_BYTES)
             yield at, header
             at += _batch_size(header, 0) or size
+
+
+def _has_compressed(data: Any) -> bool:
+    at = 0
+    while at + HEADER_BYTES <= len(data):
+        if read_header(data, at).attributes & CODEC_MASK:
+            return True
+        at += _batch_size(data, at) or len(data)
+    return False
 
 
 def _batch_size(data: Any, at: int) -> int:

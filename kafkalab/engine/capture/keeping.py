@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
+from kafkalab.engine.capture.connect_secrets import without_connect_secrets
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
 from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
 from kafkalab.engine.capture.secrets import WITH_SECRETS, without_secrets
@@ -36,11 +37,13 @@ def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int,
     if api_key in WITH_SECRETS:
         sized = without_secrets(api_key, version, bytes(SIZE_BYTES) + data[at:], SIZE_BYTES + body_at - at, request)
         kept = KeptFrame(sized.kept[SIZE_BYTES:], sized.gaps)
-    elif api_key == ApiKey.PRODUCE and len(data) - at > WHOLE_BYTES_MAX:
+    elif api_key == ApiKey.PRODUCE and (len(data) - at > WHOLE_BYTES_MAX or cutter.hides_compressed):
         record_sets = [part.records for topic in request.topic_data for part in topic.partition_data if part.records]
         kept = KeptFrame(*cutter.cut((data,), record_sets, now_ms, at, SIZE_BYTES))
     else:
         kept = KeptFrame(data[at:])
+    if api_key == ApiKey.PRODUCE:
+        kept = without_connect_secrets(kept, SIZE_BYTES)
     return kept if len(kept.kept) <= FRAME_BYTES_MAX else _only_header(data, at, body_at, is_secret=False)
 
 
@@ -61,10 +64,12 @@ def keep_response(
         frame = b"".join(bytes(len(chunk)) if type(chunk) is FileRegion else chunk for chunk in chunks)
         body_at = codec.read_response_header(api_key, version, frame, SIZE_BYTES)[1]
         kept = without_secrets(api_key, version, frame, body_at, codec.decode_response(api_key, version, frame, body_at), answers=request)
-    elif api_key == ApiKey.FETCH and size > WHOLE_BYTES_MAX:
+    elif api_key == ApiKey.FETCH and (size > WHOLE_BYTES_MAX or cutter.hides_compressed):
         kept = KeptFrame(*cutter.cut(chunks, record_sets_of(body), now_ms))
     else:
         kept = KeptFrame(b"".join(chunks))
+    if api_key == ApiKey.FETCH:
+        kept = without_connect_secrets(kept)
     header_bytes = 2 * SIZE_BYTES
     return kept if len(kept.kept) <= FRAME_BYTES_MAX else KeptFrame(kept.kept[:header_bytes], ((header_bytes, size - header_bytes, False),))
 

@@ -30,7 +30,7 @@ WITH_SECRETS: Final = _SETS_CONFIGS | {
 }
 """A Fetch has secrets too if a controller answers it: the metadata log holds credentials and settings."""
 _SECRET_FIELDS: Final = frozenset({"auth_bytes", "salt", "salted_password", "hmac", "records", "unaligned_records"})
-_SOUNDS_SECRET: Final = re.compile(r"passw|passphrase|secret|jaas|token|credential|user\.info|private|keystore|[._-]key$", re.IGNORECASE)
+SOUNDS_SECRET: Final = re.compile(r"passw|passphrase|secret|jaas|token|credential|user\.info|private|keystore|[._-]key$", re.IGNORECASE)
 
 
 def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, message: Any, *, answers: KeptFrame | None = None) -> KeptFrame:
@@ -69,4 +69,4 @@ def _secrets_of_request(api_key: int, spans: Sequence[FieldSpan]) -> Iterator[Fi
 
 def _is_sensitive(name: str, *, of_broker: bool) -> bool:
     """Topics and groups have no sensitive settings, but a client may send one to them by mistake. Other mistakes stay readable."""
-    return is_sensitive_on_broker(name) and (of_broker or (name not in TOPIC_CONFIGS and _SOUNDS_SECRET.search(name) is not None))
+    return is_sensitive_on_broker(name) and (of_broker or (name not in TOPIC_CONFIGS and SOUNDS_SECRET.search(name) is not None))

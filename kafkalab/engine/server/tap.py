@@ -17,6 +17,7 @@ from typing import Any, Final, NamedTuple, Protocol
 
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.broker.response_errors import find_errors
+from kafkalab.engine.capture.connect_secrets import STORE_CLIENT_SUFFIXES, may_have_connect_secrets
 from kafkalab.engine.capture.cutting import WHOLE_BYTES_MAX, Cutter
 from kafkalab.engine.capture.frames import SIZE_BYTES, KeptFrame
 from kafkalab.engine.capture.keeping import FRAME_BYTES_MAX, decode, keep_request, keep_response
@@ -237,6 +238,7 @@ class Tap:
         if not self._stats.requests:
             return self._owner.settings.of_clients
         self._party = self._connection.party
+        self._cutter.hides_compressed = self._connection.client_id.endswith(STORE_CLIENT_SUFFIXES)
         if self._party != CLIENTS:
             return self._owner.settings.of_nodes
         return self._owner.settings.of_clients and not self._connection.client_id.startswith(OWN_CLIENT_PREFIXES)
@@ -292,6 +294,8 @@ class Tap:
             if len(frame) > FRAME_BYTES_MAX:
                 return False
             rare = ((), "", gaps)
+        if self._cutter.hides_compressed or may_have_connect_secrets(frame):
+            return False
         # A version with topic ids has no name, and the id of zeros is decoded as None.
         names = (getattr(topic, "name", "") if topic.topic_id is None else self._owner.name_of(topic.topic_id) or "",)
         sent, number, handled_ms = self._stats.bytes_out, self._current_number, self._handled_ms or now_ms
