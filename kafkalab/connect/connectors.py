@@ -1,0 +1,71 @@
+"""What is known of a connector, whether from the internal topics or from a worker's answer."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+import msgspec
+
+from kafkalab.connect.masking import PLUGIN_SETTING, PasswordMasker
+
+RUNNING, PAUSED, STOPPED, FAILED, UNASSIGNED, RESTARTING = "RUNNING", "PAUSED", "STOPPED", "FAILED", "UNASSIGNED", "RESTARTING"
+TRACE_LENGTH_MAX: Final = 100_000
+
+
+class RunStatus(msgspec.Struct, frozen=True):
+    """Of a connector or a task, with the fields that both the status topic and the REST API use."""
+
+    state: str = UNASSIGNED
+    worker_id: str = ""
+    """Host and port of the worker's REST address."""
+    trace: str | None = None
+    generation: int = -1
+    id: int = -1
+
+    @property
+    def cause(self) -> str:
+        """The innermost exception of the trace, which usually says what to mend."""
+        lines = (self.trace or "").splitlines() or [""]
+        return next((line.removeprefix("Caused by: ") for line in reversed(lines) if line.startswith("Caused by: ")), lines[0])
+
+    def masked(self, masker: PasswordMasker) -> RunStatus:
+        """For the screen."""
+        return msgspec.structs.replace(self, trace=masker.text(self.trace)[:TRACE_LENGTH_MAX]) if self.trace else self
+
+
+@dataclass(frozen=True, slots=True)
+class Connector:
+    """A connector with its tasks."""
+
+    name: str
+    settings: Mapping[str, str]
+    status: RunStatus = field(default_factory=RunStatus)
+    tasks: Mapping[int, RunStatus] = field(default_factory=dict)
+    topics: tuple[str, ...] = ()
+    """Those that its tasks have written or read."""
+    offsets: tuple[tuple[str, str], ...] = ()
+    """Of a source: each partition with its offset, both as JSON. A sink commits as a consumer group does."""
+
+    @property
+    def plugin(self) -> str:
+        """The class, or an alias of it."""
+        return self.settings.get(PLUGIN_SETTING, "")
+
+    @property
+    def is_sink(self) -> bool:
+        """The internal topics do not say it. Every sink has ``topics`` or ``topics.regex``, but so have a few sources."""
+        return "Source" not in self.plugin and bool(self.settings.get("topics") or self.settings.get("topics.regex"))
+
+    @property
+    def failures(self) -> list[tuple[int, RunStatus]]:
+        """The failed tasks by number, after the connector itself (-1) if that has failed."""
+        return [(number, one) for number, one in ((-1, self.status), *self.tasks.items()) if one.state == FAILED]
+
+    def masked(self, masker: PasswordMasker) -> Connector:
+        """For the screen."""
+        settings = masker.settings(self.plugin, self.settings)
+        tasks = {number: one.masked(masker) for number, one in sorted(self.tasks.items())}
+        offsets = tuple((masker.text(partition), masker.text(offset)) for partition, offset in self.offsets)
+        return replace(self, settings=settings, status=self.status.masked(masker), tasks=tasks, offsets=offsets)

@@ -1,0 +1,103 @@
+"""Finds the internal topics of a group of workers, and follows them. Neither the group's metadata nor the REST API names them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from difflib import SequenceMatcher
+from typing import Final
+
+from kafkalab.connect.replay import ConnectReplay, Store, store_of
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError
+from kafkalab.engine.client.offsets import LATEST, list_offsets
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.records.reading.batches import Chunk
+from kafkalab.records.reading.logs import FetchedLogs, OutOfRange, PartitionUnavailable
+from kafkalab.records.record import ListedRecord, Standing
+
+FETCH_BYTES: Final = 512 << 10
+SAMPLE_BYTES: Final = 64 << 10
+READ_BYTES_MAX: Final = 4 << 20
+"""Of one topic in one go, so that a long log of offsets does not hold up the states."""
+CANDIDATES_MAX: Final = 60
+_PROMISING: Final = re.compile(r"connect|config|status|offset", re.IGNORECASE)
+
+
+class TopicTail:
+    """Reads a topic from its start, and then what is added."""
+
+    def __init__(self, client: KafkaClient, topic: str) -> None:
+        self.topic = topic
+        self._client = client
+        self._logs = FetchedLogs(client, topic)
+        self._positions: dict[int, int] = {}
+
+    def new_records(self, bytes_max: int = READ_BYTES_MAX) -> Iterator[ListedRecord]:
+        """The committed records since the last call. A partition without a leader waits for a later one."""
+        partitions = [TopicPartition(self.topic, one.partition) for one in self._client.topic(self.topic, fresh=True).partitions]
+        ends = list_offsets(self._client, dict.fromkeys(partitions, LATEST), read_committed=True, partial=True)
+        for (_, partition), end in sorted(ends.items()):
+            if self._positions.get(partition, 0) > end.offset:
+                # Records were lost, as after an unclean election.
+                self._positions[partition] = end.offset
+            while (position := self._positions.get(partition, 0)) < end.offset and bytes_max > 0:
+                try:
+                    fetched = self._logs.fetch(partition, position, min(FETCH_BYTES, bytes_max))
+                except OutOfRange as moved:
+                    self._positions[partition] = max(moved.start_offset, position + 1)
+                    continue
+                chunk = Chunk(self.topic, partition, fetched, end.offset, None)
+                yield from (one for one in chunk.records(backwards=False) if one.offset >= position and one.standing <= Standing.COMMITTED)
+                self._positions[partition] = max(chunk.next_offset, position + 1)
+                bytes_max -= max(chunk.size_bytes, 1)
+
+
+class TopicFinder:
+    """Tells the topics by their records, for a cluster that does not say which client reads what."""
+
+    def __init__(self, client: KafkaClient, group_id: str) -> None:
+        self._client = client
+        self._group_id = group_id
+        self._samples: dict[str, tuple[TopicTail, ConnectReplay]] = {}
+        self._stores: dict[str, Store | None] = {}
+
+    def find(self, topics: Collection[str], worker_ids: Collection[str], known: Mapping[Store, str]) -> dict[Store, str]:
+        """The status topic has reports of these workers, or of any if none is given; the other two name the same connectors.
+
+        Only topics whose names suggest it are looked into. Of several that fit, the one with the most similar name is taken.
+        """
+        promising = [name for name in topics if not name.startswith("__") and (_PROMISING.search(name) or self._group_id in name)]
+        candidates = sorted(promising, key=lambda name: -_similarity(name, self._group_id))[:CANDIDATES_MAX]
+        for name in candidates:
+            self._sample(name)
+
+        def best(store: Store, like: str, fitting: Collection[str]) -> None:
+            if store not in found and (names := [name for name in fitting if self._stores.get(name) is store]):
+                found[store] = max(names, key=lambda name: _similarity(name, like))
+
+        found, seen = dict(known), {name: self._samples[name][1] for name in candidates}
+        best(Store.STATUSES, self._group_id, [name for name, one in seen.items() if not worker_ids or one.worker_ids & {*worker_ids}])
+        if (status := found.get(Store.STATUSES, "")) in seen:
+            for store in (Store.CONFIGS, Store.OFFSETS):
+                best(store, status, [name for name, one in seen.items() if one.names & seen[status].names])
+        return found
+
+    def _sample(self, name: str) -> None:
+        """A topic whose first record has another form is not read again."""
+        tail, replay = self._samples.setdefault(name, (TopicTail(self._client, name), ConnectReplay()))
+        if name in self._stores and self._stores[name] is None:
+            return
+        # The principal may not be allowed to read it.
+        with suppress(BrokerError, PartitionUnavailable):
+            for record in tail.new_records(READ_BYTES_MAX if self._stores.get(name) is Store.STATUSES else SAMPLE_BYTES):
+                if name not in self._stores and record.value is None:
+                    continue
+                if (store := self._stores.setdefault(name, store_of(record))) is None:
+                    return
+                replay.replay(store, record)
+
+
+def _similarity(one: str, other: str) -> float:
+    return SequenceMatcher(None, one, other[:250]).ratio()

@@ -1,0 +1,180 @@
+"""Rebuilds connectors and their history from the records of the three internal topics.
+
+The formats are those of Kafka's KafkaConfigBackingStore, KafkaStatusBackingStore and KafkaOffsetBackingStore. Keys and values are
+text and JSON; a record of any other form is passed over.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import defaultdict, deque
+from collections.abc import Mapping
+from contextlib import suppress
+from enum import StrEnum
+from typing import Any, Final, NamedTuple
+
+import msgspec
+
+from kafkalab.connect.connectors import UNASSIGNED, Connector, RunStatus
+from kafkalab.connect.masking import PLUGIN_SETTING, PasswordMasker
+from kafkalab.connect.rest import as_json
+from kafkalab.engine.common.texts import translatable
+from kafkalab.records.record import ListedRecord
+
+CHANGES_KEPT: Final = 500
+"""For each topic, so that frequent offsets do not push out the rest."""
+DETAIL_LENGTH_MAX: Final = 2_000
+_CONFIG_KEY: Final = re.compile(r"(connector|target-state|commit|restart-connector|task)-(.+)|session-key", re.DOTALL)
+_STATUS_KEY: Final = re.compile(r"status-(?:connector-(.+)|task-(.+)-(\d{1,9})|topic-([^:]+):connector-(.+))", re.DOTALL)
+_MALFORMED: Final = (ValueError, OverflowError, TypeError, KeyError, AttributeError, RecursionError, msgspec.DecodeError)
+
+
+class Store(StrEnum):
+    """An internal topic. The value ends the client id of the worker's clients for it. Settings come first: they name the passwords."""
+
+    CONFIGS = "configs"
+    STATUSES = "statuses"
+    OFFSETS = "offsets"
+
+
+class ConnectChange(NamedTuple):
+    """One record, in words."""
+
+    at_ms: int
+    topic: str
+    partition: int
+    offset: int
+    connector: str
+    what: str
+    """A translatable text, or a state."""
+    detail: str = ""
+    task: int = -1
+
+
+class _Kept(NamedTuple):
+    change: ConnectChange
+    plugin: str = ""
+    settings: Mapping[str, str] = {}
+    """They become the detail, masked by what is known of the plug-in by then."""
+
+
+def store_of(record: ListedRecord) -> Store | None:
+    """The internal topic whose form a record has."""
+    key = (record.key or b"").decode(errors="replace")
+    with suppress(*_MALFORMED):
+        if _STATUS_KEY.fullmatch(key):
+            return Store.STATUSES
+        if _CONFIG_KEY.fullmatch(key):
+            fields = json.loads(record.value or b"{}").keys()
+            return Store.CONFIGS if fields & {"properties", "algorithm", "tasks", "state", "include-tasks"} else None
+        _source_partition(key)
+        return Store.OFFSETS
+    return None
+
+
+def _source_partition(key: str) -> tuple[str, str]:
+    name, partition = msgspec.json.decode(key, type=tuple[str, dict[str, Any] | None])
+    return name, as_json(partition)
+
+
+class ConnectReplay:
+    """Holds passwords in clear. Only :meth:`history` masks them."""
+
+    def __init__(self) -> None:
+        self.worker_ids: set[str] = set()
+        """Every worker that has reported a status."""
+        self.names: set[str] = set()
+        """Every connector that a record has named."""
+        self._settings: dict[str, dict[str, str]] = {}
+        self._task_counts: dict[str, int] = {}
+        self._statuses: defaultdict[str, dict[int, RunStatus]] = defaultdict(dict)
+        self._topics: defaultdict[str, set[str]] = defaultdict(set)
+        self._offsets: defaultdict[str, dict[str, str]] = defaultdict(dict)
+        self._kept: dict[Store, deque[_Kept]] = {store: deque(maxlen=CHANGES_KEPT) for store in Store}
+
+    def replay(self, store: Store, record: ListedRecord) -> None:
+        """Apply the next record of a partition."""
+        apply = {Store.CONFIGS: self._config, Store.STATUSES: self._status, Store.OFFSETS: self._offset}[store]
+        place = ConnectChange(record.timestamp_ms, record.topic, record.partition, record.offset, "", "")
+        with suppress(*_MALFORMED):
+            if kept := apply((record.key or b"").decode(), None if record.value is None else json.loads(record.value), place):
+                self._kept[store].append(kept)
+                self.names.add(kept.change.connector)
+
+    def _config(self, key: str, value: Any, place: ConnectChange) -> _Kept | None:
+        """The settings of tasks repeat those of their connector, and the session key is a secret, so neither is kept."""
+        found = _CONFIG_KEY.fullmatch(key)
+        kind, name = found.groups() if found else ("", "")
+        place = place._replace(connector=name)
+        if kind == "connector":
+            return self._configured(name, value, place)
+        if value is None:
+            return None
+        if kind == "commit":
+            self._task_counts[name] = int(value["tasks"])
+            return _Kept(place._replace(what=translatable("number of tasks"), detail=str(self._task_counts[name])))
+        if kind == "target-state":
+            return _Kept(place._replace(what=translatable("target state"), detail=str(value.get("state.v2") or value["state"])))
+        return _Kept(place._replace(what=translatable("restart requested"))) if kind == "restart-connector" else None
+
+    def _configured(self, name: str, value: Any, place: ConnectChange) -> _Kept:
+        if value is None:
+            self._settings.pop(name, None)
+            self._task_counts.pop(name, None)
+            return _Kept(place._replace(what=translatable("deleted", "a connector")))
+        before = self._settings.get(name)
+        now = self._settings[name] = {setting: str(given) for setting, given in value["properties"].items() if given is not None}
+        what = translatable("created", "a connector") if before is None else translatable("settings changed")
+        before = before or {}
+        changed = {setting: now.get(setting, "") for setting in sorted({*before, *now}) if before.get(setting) != now.get(setting)}
+        return _Kept(place._replace(what=what), now.get(PLUGIN_SETTING, ""), changed)
+
+    def _status(self, key: str, value: Any, place: ConnectChange) -> _Kept | None:
+        if (found := _STATUS_KEY.fullmatch(key)) is None:
+            return None
+        name, task, topic = found[1] or found[2] or found[5], int(found[3] or -1), found[4]
+        if topic:
+            (self._topics[name].discard if value is None else self._topics[name].add)(topic)
+            return None if value is None else _Kept(place._replace(connector=name, what=translatable("topic used"), detail=topic))
+        if value is None:
+            self._statuses[name].pop(task, None)
+            return None
+        status, before = msgspec.convert(value, RunStatus), self._statuses[name].get(task)
+        self.worker_ids.add(status.worker_id)
+        # The worker that gives a task up may report that after its successor has started the task.
+        if status.state != UNASSIGNED or before is None or before.generation <= status.generation:
+            self._statuses[name][task] = status
+        detail = " · ".join(filter(None, (status.worker_id, status.cause)))
+        return _Kept(place._replace(connector=name, task=task, what=status.state, detail=detail))
+
+    def _offset(self, key: str, value: Any, place: ConnectChange) -> _Kept:
+        name, partition = _source_partition(key)
+        if value is None:
+            self._offsets[name].pop(partition, None)
+            return _Kept(place._replace(connector=name, what=translatable("offset reset"), detail=partition))
+        offset = self._offsets[name][partition] = as_json(value)
+        return _Kept(place._replace(connector=name, what=translatable("offset committed"), detail=f"{offset}  {partition}"))
+
+    def connectors(self) -> list[Connector]:
+        """By name, with their passwords."""
+        listed = []
+        for name, settings in sorted(self._settings.items()):
+            statuses = self._statuses[name]
+            # The status of a task that a dead worker had stays in the topic when the number of tasks shrinks.
+            tasks = {number: one for number, one in statuses.items() if 0 <= number < self._task_counts.get(name, 0)}
+            topics, offsets = tuple(sorted(self._topics[name])), tuple(sorted(self._offsets[name].items()))
+            listed.append(Connector(name, settings, statuses.get(-1, RunStatus()), tasks, topics, offsets))
+        return listed
+
+    def plugins(self) -> set[str]:
+        """Those of the settings in the history."""
+        return {one.plugin for one in self._kept[Store.CONFIGS] if one.plugin}
+
+    def history(self, masker: PasswordMasker) -> list[ConnectChange]:
+        """The newest first, without passwords."""
+        changes = []
+        for change, plugin, settings in (kept for store in Store for kept in self._kept[store]):
+            shown = "  ".join(f"{name}={value}" for name, value in masker.settings(plugin, settings).items())
+            changes.append(change._replace(detail=(shown or masker.text(change.detail))[:DETAIL_LENGTH_MAX]))
+        return sorted(changes, key=lambda one: (one.at_ms, one.offset), reverse=True)

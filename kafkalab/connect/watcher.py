@@ -1,0 +1,187 @@
+"""Follows one group of workers. The internal topics tell the state, so a worker that is not called, or dead, has a page too."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from math import inf
+from typing import Final, NamedTuple, TypeVar
+
+from kafkalab.connect.connectors import Connector
+from kafkalab.connect.internal_topics import TopicFinder, TopicTail
+from kafkalab.connect.masking import PasswordMasker
+from kafkalab.connect.replay import ConnectChange, ConnectReplay, Store
+from kafkalab.connect.rest import TIMEOUT_S, WorkerAbsent, WorkerApi, WorkerError, WorkerRefusal, is_on_this_machine, parse_url
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import Cancelled, ClientError
+from kafkalab.engine.common.texts import translatable
+
+T = TypeVar("T")
+
+LOOK_TIMEOUT_S: Final = 5.0
+AGAIN_AFTER_S: Final = 3.0
+"""The pause before a worker that did not answer is called again, and between two searches for the topics."""
+NO_WORKER: Final = translatable("No worker can be called. The Workers tab says why.")
+
+
+class WorkerSighting(NamedTuple):
+    """What the caller knows of a group of workers."""
+
+    urls: Sequence[str]
+    topics: Collection[str]
+    """All of the cluster."""
+    read_topics: Mapping[Store, str] = {}
+    """The internal topics that the workers' clients were seen to read."""
+    allowed: Collection[str] = ()
+    """Addresses on other machines that the user has agreed to call."""
+    is_only_group: bool = True
+    in_focus: str = ""
+    """The connector on show."""
+
+
+class ConnectWorker(NamedTuple):
+    """A member of the group. It can be called if it has a version."""
+
+    url: str
+    version: str = ""
+    problem: str = ""
+    needs_consent: bool = False
+
+    @property
+    def worker_id(self) -> str:
+        """As statuses name it."""
+        return self.url.partition("://")[2].removesuffix("/")
+
+
+@dataclass(frozen=True, slots=True)
+class ConnectState:
+    """A group of workers at one moment. It has no password."""
+
+    group_id: str
+    workers: Sequence[ConnectWorker] = ()
+    connectors: Mapping[str, Connector] = field(default_factory=dict)
+    history: Sequence[ConnectChange] = ()
+    topics: Mapping[Store, str] = field(default_factory=dict)
+    problem: str = ""
+    """Why the connectors may be out of date."""
+
+    @property
+    def can_be_called(self) -> bool:
+        """Whether a worker has answered."""
+        return any(one.version for one in self.workers)
+
+    def call(self, work: Callable[[WorkerApi], T], timeout_s: float = TIMEOUT_S) -> T:
+        """Do something through the first worker that accepts the connection."""
+        failure = WorkerAbsent(NO_WORKER)
+        for worker in self.workers:
+            if worker.version:
+                try:
+                    return work(WorkerApi(worker.url, timeout_s))
+                except WorkerAbsent as error:
+                    failure = error
+        raise failure
+
+
+class ConnectWatcher:
+    """For one thread at a time."""
+
+    def __init__(self, client: KafkaClient, group_id: str) -> None:
+        self.state = ConnectState(group_id)
+        self._client = client
+        self._masker = PasswordMasker()
+        self._finder = TopicFinder(client, group_id)
+        self._replay = ConnectReplay()
+        self._tails: dict[Store, TopicTail] = {}
+        self._worker_ids: set[str] = set()
+        self._called: dict[str, tuple[ConnectWorker, float]] = {}
+        self._searched_at = -inf
+
+    def look(self, sighting: WorkerSighting) -> ConnectState:
+        """Bring the state up to date. Blocks; trouble with brokers or workers is told in the state."""
+        known_plugins = len(self._masker.typed)
+        state, has_news, problem = self.state, False, ""
+        try:
+            self._called = {url: self._greet(url, sighting.allowed) for url in sorted(sighting.urls)}
+            state = replace(state, workers=[worker for worker, _ in self._called.values()])
+            self._worker_ids.update(one.worker_id for one in state.workers)
+            self._find_topics(sighting)
+            for store in filter(self._tails.__contains__, Store):
+                for record in self._tails[store].new_records():
+                    self._replay.replay(store, record)
+                    has_news = True
+        except Cancelled:
+            raise
+        except ClientError as error:
+            problem = str(error)
+        is_replayed = Store.CONFIGS in self._tails and Store.STATUSES in self._tails and not problem
+        connectors = self._replay.connectors()
+        if not is_replayed and state.can_be_called:
+            try:
+                connectors, problem = state.call(lambda api: _listed(api, sighting.in_focus), LOOK_TIMEOUT_S), ""
+            except WorkerError as error:
+                connectors, problem = connectors or list(state.connectors.values()), problem or str(error)
+        self._learn_passwords(state, {*self._replay.plugins(), *(one.plugin for one in connectors)})
+        # Traces are searched for the passwords of all settings, present and former.
+        for one in connectors:
+            self._masker.settings(one.plugin, one.settings)
+        history = self._replay.history(self._masker) if has_news or len(self._masker.typed) != known_plugins else state.history
+        masked = {one.name: one.masked(self._masker) for one in connectors}
+        topics = {store: tail.topic for store, tail in self._tails.items()}
+        self.state = replace(state, connectors=masked, history=history, topics=topics, problem=problem)
+        return self.state
+
+    def _greet(self, url: str, allowed: Collection[str]) -> tuple[ConnectWorker, float]:
+        """``localhost`` in the metadata of another machine's worker is not ours, so a worker has to name our cluster."""
+        now = time.monotonic()
+        if parse_url(url) is None:
+            return ConnectWorker(url, problem=translatable("{url} is not the address of a worker.").format(url=url)), now
+        if url not in allowed and not is_on_this_machine(url):
+            return ConnectWorker(url, needs_consent=True), -inf
+        worker, called_at = self._called.get(url, (ConnectWorker(url), -inf))
+        if worker.version or now - called_at < AGAIN_AFTER_S:
+            return worker, called_at
+        try:
+            identity = WorkerApi(url, LOOK_TIMEOUT_S).identity()
+        except WorkerError as error:
+            return ConnectWorker(url, problem=str(error)), time.monotonic()
+        if identity.kafka_cluster_id != self._client.metadata(()).cluster_id:
+            return ConnectWorker(url, problem=translatable("The worker at {url} belongs to another Kafka cluster.").format(url=url)), now
+        return ConnectWorker(url, identity.version or "?"), now
+
+    def _find_topics(self, sighting: WorkerSighting) -> None:
+        known = {store: tail.topic for store, tail in self._tails.items() if tail.topic in sighting.topics}
+        found = {**known, **{store: topic for store, topic in sighting.read_topics.items() if topic in sighting.topics}}
+        can_tell = self._worker_ids or sighting.is_only_group
+        if len(found) < len(Store) and can_tell and time.monotonic() - self._searched_at >= AGAIN_AFTER_S:
+            self._searched_at = time.monotonic()
+            found = self._finder.find(sighting.topics, self._worker_ids, found)
+        if any(found.get(store) != tail.topic for store, tail in self._tails.items()):
+            self._replay, self._tails = ConnectReplay(), {}
+        self._tails = {store: self._tails.get(store) or TopicTail(self._client, topic) for store, topic in found.items()}
+
+    def _learn_passwords(self, state: ConnectState, plugins: set[str]) -> None:
+        with suppress(WorkerError):
+            for plugin in plugins - self._masker.typed.keys():
+                self._masker.typed[plugin] = state.call(partial(_passwords_of, plugin), LOOK_TIMEOUT_S)
+
+
+def _passwords_of(plugin: str, api: WorkerApi) -> set[str]:
+    try:
+        return {one.name for one in api.definitions(plugin) if one.type == "PASSWORD"}
+    except WorkerRefusal:
+        # The plug-in is not installed, or the worker is older than Kafka 3.2.
+        return set()
+
+
+def _listed(api: WorkerApi, in_focus: str) -> list[Connector]:
+    """Instead of topics that were not found, or cannot be read. Offsets and topics cost two calls for each connector."""
+    connectors = api.connectors()
+    for place, one in enumerate(connectors):
+        if one.name == in_focus:
+            with suppress(WorkerRefusal):
+                connectors[place] = one = replace(one, topics=api.topics(one.name))
+                connectors[place] = replace(one, offsets=() if one.is_sink else api.offsets(one.name))
+    return connectors

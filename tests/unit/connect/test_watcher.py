@@ -1,0 +1,64 @@
+"""The watcher finds the topics of its own group, and calls only the workers that it may."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.connect import watcher
+from kafkalab.connect.masking import MASK
+from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
+from kafkalab.engine.client.client import KafkaClient
+from tests.support.fakes.connect_worker import FILE_SOURCE, LAB_SETTINGS, PASSWORDS, FakeWorker, write_records
+
+
+@pytest.fixture(scope="module")
+def lab() -> Iterator[Lab]:
+    with Lab(1, 1, combined=True, port=0, config=LAB_SETTINGS) as made:
+        write_records(made, prefix="other-")
+        write_records(made, [("order-status", "17", "paid")])
+        yield made
+
+
+@pytest.fixture
+def client(lab: Lab) -> Iterator[KafkaClient]:
+    with KafkaClient(lab.bootstrap_servers, "kafkalab-window-connect") as made:
+        yield made
+
+
+def test_an_address_of_another_machine_is_called_only_when_allowed(lab: Lab, client: KafkaClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(watcher, "is_on_this_machine", lambda url: False)
+    with FakeWorker(client.metadata().cluster_id) as worker:
+        worker.answers[f"GET /connector-plugins/{FILE_SOURCE}/config"] = [{"name": "file", "type": "PASSWORD"}]
+        write_records(lab, worker.records, prefix="our-")
+        watch, sighting = ConnectWatcher(client, "workers"), WorkerSighting([worker.url], [*client.metadata().topics])
+        state = watch.look(sighting)
+        assert sorted(state.topics.values()) == ["our-connect-configs", "our-connect-offsets", "our-connect-status"]
+        assert [*state.connectors] == ["bad", "src"] and state.workers[0].needs_consent and not worker.calls
+        assert not any(password in str(state) for password in PASSWORDS)
+
+        write_records(lab, [("connect-status", "status-connector-src", '{"state":"FAILED","trace":"/data/in.txt, hunter22"}')], "our-")
+        state = watch.look(sighting._replace(allowed=[worker.url]))
+        assert state.can_be_called and state.connectors["src"].status.trace == f"{MASK}, {MASK}"
+        assert "/data/in.txt" not in str(state)
+
+
+def test_a_worker_of_another_cluster_at_the_address_is_left_alone(client: KafkaClient) -> None:
+    with FakeWorker("another") as worker:
+        state = ConnectWatcher(client, "workers").look(WorkerSighting([worker.url, f"{worker.url}x"], ["other-connect-status"]))
+        assert [call for call, _ in worker.calls] == ["GET /"] and not state.can_be_called and not state.connectors
+        assert "another Kafka cluster" in state.workers[0].problem and "not the address of a worker" in state.workers[1].problem
+
+
+def test_without_the_topics_the_worker_is_asked(client: KafkaClient) -> None:
+    with FakeWorker(client.metadata().cluster_id) as worker:
+        status = {"connector": {"state": "RUNNING"}, "tasks": [{"id": 0, "state": "FAILED", "trace": "hunter22?"}]}
+        worker.answers |= {
+            "GET /connectors?expand=status&expand=info": {"db": {"info": {"config": {"password": "hunter22"}}, "status": status}},
+            "GET /connectors/db/topics": {"db": {"topics": ["rows"]}},
+            "GET /connectors/db/offsets": {"offsets": [{"partition": {"table": "t"}, "offset": {"id": 7}}]},
+        }
+        found = ConnectWatcher(client, "workers").look(WorkerSighting([worker.url], [], in_focus="db")).connectors["db"]
+        assert (found.tasks[0].trace, found.topics, found.offsets) == (f"{MASK}?", ("rows",), (('{"table": "t"}', '{"id": 7}'),))
