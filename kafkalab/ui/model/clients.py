@@ -17,9 +17,10 @@ from kafkalab.ui.language import tr, translatable, trn
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.client_access import exceeded_quota, principal_words
 from kafkalab.ui.model.closed_connections import ClosedConnections
+from kafkalab.ui.model.connect import SINK_PREFIX, SOURCE_PREFIX, connector_of, connector_title, is_of_workers, workers_group
 from kafkalab.ui.model.entities import Client, ClientLink, Connection, Group, PeerLink
 from kafkalab.ui.model.feed import LevelsByKind
-from kafkalab.ui.model.groups import group_words
+from kafkalab.ui.model.groups import group_words, has_offsets
 from kafkalab.ui.model.programs import BY_ITSELF, Member, Program, tell_apart
 from kafkalab.ui.theme.formats import format_count, join_names
 
@@ -175,10 +176,32 @@ class Clients:
             for member in group.members:
                 if member.client_id in client_ids:
                     members.setdefault(member.client_id, []).append(Member(group.group_id, member, since_ms))
+        of_workers = [group.group_id for group in groups.values() if is_of_workers(group)]
+        # A worker reads its internal topics before it joins its group.
+        if joined := {member.group_id for some in members.values() for member in some}.intersection(of_workers):
+            client_ids.update(client_id for client_id in self._of_id if workers_group(client_id, joined))
         for client_id in client_ids:
             connections = self._of_id.get(client_id)
-            if connections:
+            if connections and not self._settle_connect(client_id, list(connections.values()), of_workers, change):
                 self._settle(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
+
+    def _settle_connect(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
+        """Put a worker's own clients on the card of its group, and the tasks of a source on one card. False for other clients."""
+        if group_id := workers_group(client_id, of_workers):
+            key, title, program = f"g:{group_id}", group_id, Program("group", connections)
+        elif name := connector_of(client_id, SOURCE_PREFIX):
+            key, title, program = f"c:{SOURCE_PREFIX}{name}", connector_title(name, is_sink=False), Program("producer", connections)
+        else:
+            return False
+        for connection in connections:
+            self._move(connection, key, change)
+        client = self.clients[key]
+        self._describe(client, program, title, change)
+        if not group_id:
+            topics = sorted({topic for one in client.connections for topic in self.connections[one].level.writes})
+            client.connector = name
+            client.subtitle = tr("writes {topics}").format(topics=join_names(topics, TOPICS_NAMED_MAX)) if topics else ""
+        return True
 
     def _settle(self, client_id: str, connections: list[Connection], members: Sequence[Member], now_ms: float, change: ChangeSet) -> None:
         programs, silent = tell_apart(connections, members, now_ms)
@@ -301,6 +324,11 @@ class Clients:
         if client is None:
             return
         title = trn("{name} ({n} member)", "{name} ({n} members)", len(group.members), name=group.group_id)
+        client.connector = next(filter(None, (connector_of(member.client_id, SINK_PREFIX) for member in group.members)), client.connector)
+        if client.connector:
+            title = connector_title(client.connector, is_sink=True)
+        elif is_of_workers(group):
+            title = trn("{name} ({n} worker)", "{name} ({n} workers)", len(group.members), name=group.group_id)
         if client.title != title:
             client.title = title
             client.count = client.most = max(len(group.members), 1)
@@ -310,7 +338,7 @@ class Clients:
         """Update the second line of the cards of groups."""
         for group in groups:
             client = self.clients.get(f"g:{group.group_id}")
-            if client is not None and client.subtitle != (words := group_words(group)):
+            if client is not None and client.subtitle != (words := _group_card_words(client, group)):
                 client.subtitle = words
                 change.clients.add(client.key)
 
@@ -392,6 +420,15 @@ class Clients:
                     change.touch_client(key)
             if not client.links:
                 del self.clients[key]
+
+
+def _group_card_words(client: Client, group: Group) -> str:
+    if is_of_workers(group):
+        return f"Kafka Connect · {group.sign.word}"
+    if not client.connector or not group.partitions:
+        return group_words(group)
+    reads = tr("reads {topics}").format(topics=join_names(sorted({tp.topic for tp in group.partitions}), TOPICS_NAMED_MAX))
+    return f"{reads} · {tr('lag {lag}').format(lag=format_count(group.lag))}" if has_offsets(group) else reads
 
 
 def _titles(client_id: str, programs: Sequence[Program]) -> list[str]:

@@ -394,6 +394,7 @@ class Client:
     principal: str = ""  # empty without a login
     exceeded_quota: str = ""  # the quota for which it is being throttled
     since_ms: float = 0.0  # when its first connection was reported
+    connector: str = ""  # of Kafka Connect, if these are its tasks
 
     @property
     def link(self) -> Link:

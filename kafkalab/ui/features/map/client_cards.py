@@ -9,6 +9,7 @@ from kafkalab.ui.features.map.layout import CARD_PADDING, CLIENT, ClientPlace, S
 from kafkalab.ui.language import tr, trn
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Tone
 from kafkalab.ui.theme import tokens
 from kafkalab.ui.theme.eliding import FACT_SEPARATOR
 from kafkalab.ui.theme.fonts import ui_font
@@ -26,7 +27,7 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
     inner = rect.width() - 2 * CARD_PADDING
     title = f"{_GLYPHS.get(client.kind, '')}{client.title}"
     title_rect = line_rect(rect.left() + CARD_PADDING, rect.top() + 18, inner)
-    tone = theme.text if client.connections else theme.muted
+    tone = theme.text if client.connections or place.sign else theme.muted
     draw_name(painter, title_rect, title, ui_font(tokens.FONT_UI_PX, semibold=True), tone)
     if rect.height() < CLIENT[1]:
         return
@@ -36,17 +37,14 @@ def draw_client(painter: QPainter, place: ClientPlace, theme: Theme) -> None:
         # The last facts are dropped first, and a group's state and lag matter more than its principal.
         ranked = (facts, *access) if client.kind == "group" else (*access, facts)
         facts = FACT_SEPARATOR.join(filter(None, (client.exceeded_quota and tr("▲ throttled"), *ranked)))
+    facts_tone = theme.warn if client.exceeded_quota else theme.muted
+    if place.sign is not None and (place.sign.tone is not Tone.OK or not client.connections):
+        facts, facts_tone = place.sign.words, theme.tone(place.sign.tone) if place.sign.tone in (Tone.WARN, Tone.ERROR) else theme.muted
     font = ui_font(tokens.FONT_SECONDARY_PX)
     # A fact is shown whole or not at all; the tooltip has them all.
     while text_width(facts, font) > inner and FACT_SEPARATOR in facts:
         facts = facts.rpartition(FACT_SEPARATOR)[0]
-    draw_text(
-        painter,
-        line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner),
-        facts,
-        font,
-        theme.warn if client.exceeded_quota else theme.muted,
-    )
+    draw_text(painter, line_rect(rect.left() + CARD_PADDING, rect.top() + 38, inner), facts, font, facts_tone)
 
 
 def draw_more_clients(painter: QPainter, layout: StageLayout, theme: Theme) -> HitRegion:

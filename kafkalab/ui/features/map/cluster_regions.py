@@ -71,7 +71,10 @@ def _replica_regions(card: CardPlace, row: RowPlace) -> Iterator[HitRegion]:
 
 def client_region(place: ClientPlace, model: ClusterModel) -> HitRegion:
     """A client or group."""
-    client = place.client
+    client, sign = place.client, place.sign
+    if sign is not None:
+        words = f"{client.title}\n{sign.words}"
+        return HitRegion(place.rect, Link.connector(client.connector), Shape.CARD, words, lambda: client_tip(model, client.key) or words)
     return HitRegion(place.rect, client.link, Shape.CARD, f"{client.kind} {client.title}", partial(client_tip, model, client.key))
 
 

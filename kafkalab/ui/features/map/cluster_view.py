@@ -5,7 +5,7 @@ The widget decides what is drawn when. Each kind of thing has a module of its ow
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from time import perf_counter
 from typing import Final
@@ -38,6 +38,7 @@ from kafkalab.ui.features.map.wires import DOT_PX, draw_arrows, draw_dots, draw_
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.connect import ConnectorSign
 from kafkalab.ui.model.notice import Notice, NoticeAction
 from kafkalab.ui.model.states import ReplicaRole
 from kafkalab.ui.theme import tokens
@@ -84,6 +85,7 @@ class ClusterView(PaintedView):
         self.has_traffic = True
         """False for the cluster of a lesson, which has no sample traffic to offer."""
         self._offers = offers
+        self._connectors: Mapping[str, ConnectorSign] = {}
         self.ringed_row = ""
         self.hides_notice = False
         self._offered: Notice | None = None
@@ -128,6 +130,12 @@ class ClusterView(PaintedView):
         """Apply a theme."""
         self._chips = None
         super().set_theme(theme)
+
+    def show_connectors(self, connectors: Mapping[str, ConnectorSign]) -> None:
+        """Show the states of connectors, by name."""
+        if connectors != self._connectors:
+            self._connectors = connectors
+            self.invalidate()
 
     def apply_change(self, change: ChangeSet) -> None:
         """Redraw the whole picture at the next frame, or parts of it a little later."""
@@ -247,7 +255,7 @@ class ClusterView(PaintedView):
         if self._chips is None or self._chips.ratio != ratio:
             self._chips = ChipPainter(theme, ratio)
         legend_height = LEGEND_HEIGHT if self.height() >= LEGEND_FROM else 0
-        self.places = places = lay_out(model, self.width(), self.height() - legend_height)
+        self.places = places = lay_out(model, self.width(), self.height() - legend_height, self._connectors)
         self.regions.clear()
         self._stale = _Stale()
         self._figures = {hexagon.node.node_id: hexagon_figures(hexagon, model) for hexagon in places.hexes}

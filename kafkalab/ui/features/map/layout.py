@@ -5,7 +5,7 @@ If room is short, gaps shrink first; then replicas become small chips, then squa
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import IntEnum
 from math import ceil
@@ -14,6 +14,7 @@ from typing import Final
 from PySide6.QtCore import QPointF, QRectF
 
 from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.connect import ConnectorSign, connector_title
 from kafkalab.ui.model.entities import Client, Node, Partition, Topic
 
 CARD_WIDTH: Final = 262.0
@@ -113,6 +114,7 @@ class ClientPlace:
 
     client: Client
     rect: QRectF
+    sign: ConnectorSign | None = None
 
 
 @dataclass(slots=True)
@@ -132,17 +134,20 @@ class StageLayout:
     notice: QRectF = field(default_factory=QRectF)
 
 
-def shown_clients(model: ClusterModel) -> list[Client]:
-    """The clients on show: producers, groups, then others, each by name."""
+def shown_clients(model: ClusterModel, connectors: Mapping[str, ConnectorSign]) -> list[Client]:
+    """The clients on show: producers, groups, then others, each by name. A connector has a card also without connections."""
     order = {"producer": 0, "group": 1, "consumer": 2, "client": 3}
     clients = list(model.clients.values())
+    for name in connectors.keys() - {client.connector for client in clients}:
+        is_sink = connectors[name].is_sink
+        clients.append(Client(f"n:{name}", connector_title(name, is_sink=is_sink), "group" if is_sink else "producer", connector=name))
     return sorted(clients, key=lambda client: (order.get(client.kind, 9), client.title, client.key))
 
 
-def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
+def lay_out(model: ClusterModel, width: float, height: float, connectors: Mapping[str, ConnectorSign] = {}) -> StageLayout:
     """Lay out the view for this size."""
     layout = StageLayout((width, height))
-    clients = shown_clients(model)
+    clients = shown_clients(model, connectors)
     brokers, controllers = model.brokers, [*model.zookeepers, *model.controllers]
     sessions = SESSIONS_HEIGHT if model.has_ensemble else 0.0
     topics = model.sorted_topics
@@ -194,6 +199,8 @@ def lay_out(model: ClusterModel, width: float, height: float) -> StageLayout:
     clients_top = min(cards_bottom + wanted_links, height - foot - clients_height)
     layout.links = QRectF(0, cards_bottom, width, max(clients_top - cards_bottom, 0))
     _place_clients(layout, clients, width, clients_top, clients_per_row, (client_width, client_height), client_rows)
+    for place in layout.clients:
+        place.sign = connectors.get(place.client.connector)
     layout.client_zone = QRectF(0, clients_top, width, clients_height)
     notice_top = min(clients_top + clients_height + (foot - NOTICE_HEIGHT) * 0.54, height - NOTICE_HEIGHT - NOTICE_FOOT)
     layout.notice = QRectF(0, notice_top, width, NOTICE_HEIGHT)

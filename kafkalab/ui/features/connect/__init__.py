@@ -1,0 +1,1 @@
+"""The Connect page: workers, connectors and tasks, their history, and the form of a connector."""

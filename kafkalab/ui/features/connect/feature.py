@@ -1,0 +1,82 @@
+"""Adds the place for Kafka Connect, with its connectors as rows of the sidebar and as cards of the map."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.features.connect.actions import START_WORKER, ConnectorActions
+from kafkalab.ui.features.connect.watch import ConnectWatch
+from kafkalab.ui.features.connect.words import connector_sign, heading, of_connector, of_workers
+from kafkalab.ui.itemmodels.sidebar import Place
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import CONNECT, Link, LinkKind
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.page_head import Diagnosis, gravest
+from kafkalab.ui.shell.stage import Page
+from kafkalab.ui.widgets.basic import Chooser
+from kafkalab.ui.widgets.boxes import hbox
+
+HELP_PAGE: Final = "connect.md#the-page"
+
+
+def install(context: WindowContext) -> None:
+    """The state is asked of the running cluster, so the past has no rows, marks or signs."""
+    watch = context.services["connect"] = ConnectWatch(context)
+    groups, corner = Chooser(tr("Group of workers")), QWidget()
+    groups.setSizeAdjustPolicy(Chooser.SizeAdjustPolicy.AdjustToContents)
+    groups.currentTextChanged.connect(watch.choose_group)
+    hbox(groups, on=corner, margins=0)
+    groups.hide()
+
+    def build(key: str) -> QWidget:
+        from kafkalab.ui.features.connect.connectors_tab import ConnectorsTab
+        from kafkalab.ui.features.connect.lists import ConnectHistoryTab, WorkersTab
+
+        return {"connectors": ConnectorsTab, "workers": WorkersTab, "history": ConnectHistoryTab}[key](context, watch)
+
+    def rows() -> list[Place]:
+        connectors = () if watch.state is None or context.is_past else watch.state.connectors.values()
+        return [Place(Link.connector(one.name), one.name, glyph="◂" if one.is_sink else "▸") for one in connectors]
+
+    def follow() -> None:
+        groups.offer(sorted(watch.states), "" if watch.state is None else watch.state.group_id)
+        groups.setVisible(len(watch.states) > 1)
+        states = () if context.is_past else watch.states.values()
+        show_on_map = context.services["map.show_connectors"]
+        assert callable(show_on_map)
+        show_on_map({name: connector_sign(one, state) for state in states for name, one in state.connectors.items()})
+        if watch.states:
+            context.registry.refresh()
+
+    context.add_page(
+        Page(
+            CONNECT,
+            tr("Connect", "Kafka Connect"),
+            lambda: heading(None if context.is_past else watch.state),
+            order=40,
+            buttons=[START_WORKER],
+            primary="connect.create",
+            corner=corner,
+            rows=rows,
+            help_page=HELP_PAGE,
+        )
+    )
+    for key, title, order in (("connectors", tr("Connectors"), 10), ("workers", tr("Workers"), 20), ("history", tr("History"), 30)):
+        context.add_tab(CONNECT, key, title, partial(build, key), order=order).asks_cluster = True
+    context.add_diagnosis(LinkKind.PLACE, lambda link: _diagnose(watch, link) if link.name == CONNECT and not context.is_past else None)
+    ConnectorActions(context, watch).register()
+    watch.changed.connect(follow)
+    context.moment_changed.connect(follow)
+
+
+def _diagnose(watch: ConnectWatch, link: Link) -> Diagnosis | None:
+    """The page tells first of the chosen connector."""
+    if (state := watch.state) is None:
+        return None
+    if link.row:
+        return of_connector(state.connectors[link.row], state) if link.row in state.connectors else None
+    found = gravest(*(of_connector(one, state) for one in filter(None, (watch.connector, *state.connectors.values()))))
+    return Diagnosis(found.headline, found.cause, found.actions, found.tone, of_workers(state)) if found else of_workers(state)

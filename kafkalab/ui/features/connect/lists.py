@@ -1,0 +1,99 @@
+"""The tabs that are one table each: the workers, and the history."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from PySide6.QtWidgets import QPushButton
+
+from kafkalab.connect.replay import ConnectChange, Store
+from kafkalab.connect.watcher import ConnectWorker
+from kafkalab.ui.features.connect.watch import ConnectWatch
+from kafkalab.ui.features.connect.words import STATE_SIGNS
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, tr_message, translatable
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.table_panel import TablePanel
+from kafkalab.ui.theme.formats import UNKNOWN, format_clock, format_date
+from kafkalab.ui.widgets.basic import EmptyState
+
+
+class WorkersTab(TablePanel[ConnectWorker]):
+    """The members of the group, whether they can be called, and what they run."""
+
+    def __init__(self, context: WindowContext, watch: ConnectWatch) -> None:
+        self._watch = watch
+        columns: tuple[Column[ConnectWorker], ...] = (
+            Column(translatable("Address"), lambda one: one.url, name=True),
+            Column(translatable("Version"), lambda one: one.version or UNKNOWN),
+            Column(translatable("REST API"), _reach, tone=lambda one: Tone.WARN if one.problem else Tone.TEXT),
+            Column(translatable("Runs"), lambda one: ", ".join(self._work_of(one))),
+        )
+        empty = EmptyState(tr("No Connect worker is running."))
+        super().__init__(context, "connect.workers", tr("Workers"), columns, lambda one: one.url, widths=(220, 80, 260), empty=empty)
+        self.table.horizontalHeader().setStretchLastSection(True)
+        self.call = QPushButton(tr("Call this address"))
+        self.call.clicked.connect(lambda: None if self.current is None else watch.allow(self.current.url))
+        self.head.addWidget(self.call)
+        self.current_changed.connect(self._offer_call)
+        watch.changed.connect(self._show)
+        self._show()
+
+    def _work_of(self, worker: ConnectWorker) -> Iterator[str]:
+        for connector in () if self._watch.state is None else self._watch.state.connectors.values():
+            for number, status in ((-1, connector.status), *connector.tasks.items()):
+                if status.worker_id == worker.worker_id and status.state not in ("UNASSIGNED", "STOPPED"):
+                    yield connector.name if number < 0 else tr("{name} task {number}").format(name=connector.name, number=number)
+
+    def _show(self) -> None:
+        state = self._watch.state
+        self.set_rows(() if state is None else state.workers)
+        self._offer_call()
+
+    def _offer_call(self) -> None:
+        self.call.setVisible(any(one.needs_consent for one in self.source.rows))
+        self.call.setEnabled(self.current is not None and self.current.needs_consent)
+
+
+def _reach(worker: ConnectWorker) -> str:
+    return tr("on another machine, not called") if worker.needs_consent else tr_message(worker.problem) or tr("answers")
+
+
+class ConnectHistoryTab(TablePanel[ConnectChange]):
+    """The records of the three internal topics in words, the newest first. A double click leads to the partition."""
+
+    def __init__(self, context: WindowContext, watch: ConnectWatch) -> None:
+        self._watch = watch
+        columns: tuple[Column[ConnectChange], ...] = (
+            Column(
+                translatable("Time"), lambda one: format_clock(one.at_ms), lambda one: one.at_ms, detail=lambda one: format_date(one.at_ms)
+            ),
+            Column(translatable("Connector"), lambda one: one.connector, name=True),
+            Column(translatable("Task"), lambda one: "" if one.task < 0 else str(one.task), lambda one: one.task, mono=True),
+            Column(translatable("Change"), _what, tone=lambda one: Tone.ERROR if one.what == "FAILED" else Tone.TEXT),
+            Column(translatable("Record"), lambda one: f"{one.topic}-{one.partition} @ {one.offset}", tone=lambda _: Tone.MUTED),
+            Column(translatable("Details"), lambda one: one.detail),
+        )
+        empty = EmptyState(
+            tr("What workers write to their internal topics appears here, once there is a connector and the topics are found.")
+        )
+        widths = (110, 140, 56, 140, 190)
+        super().__init__(context, "connect.history", tr("History"), columns, lambda one: one[1:4], widths=widths, empty=empty)
+        self.table.horizontalHeader().setStretchLastSection(True)
+        self.activated.connect(lambda one: context.show_link(Link.of_partition(one.topic, one.partition)))
+        watch.changed.connect(self._show)
+        self._show()
+
+    def _show(self) -> None:
+        if (state := self._watch.state) is None or not state.topics:
+            self.set_rows(())
+        else:
+            topics = ", ".join(state.topics[store] for store in Store if store in state.topics)
+            self.set_rows(state.history, tr("from {topics}").format(topics=topics))
+
+
+def _what(change: ConnectChange) -> str:
+    sign = STATE_SIGNS.get(change.what)
+    return tr_message(change.what) if sign is None else f"{sign.glyph} {sign.word}"

@@ -1,0 +1,159 @@
+"""Keeps the state of every group of Connect workers up to date. A cluster without such a group costs nothing."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass, field
+from functools import partial
+from math import inf
+from typing import TYPE_CHECKING, Any, Final
+
+from PySide6.QtCore import QObject, Signal
+
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.model.connect import is_of_workers, workers_group
+from kafkalab.ui.model.entities import Group
+from kafkalab.ui.model.links import CONNECT, Link
+from kafkalab.ui.shell.context import WindowContext
+
+if TYPE_CHECKING:
+    from kafkalab.connect.connectors import Connector
+    from kafkalab.connect.watcher import ConnectState, ConnectWatcher
+    from kafkalab.engine.client.client import KafkaClient
+
+CLIENT_ID: Final = "kafkalab-window-connect"
+TIMEOUT_S: Final = 5.0
+PAUSE_ON_SHOW_S: Final = 0.4
+PAUSE_S: Final = 2.0
+
+
+@dataclass(slots=True)
+class _Followed:
+    urls: dict[str, str] = field(default_factory=dict)
+    """By member id. During a rebalance, an attached cluster lists the members without their metadata."""
+    client: KafkaClient | None = None
+    watcher: ConnectWatcher | None = None
+    job: Job | None = None
+    looked_at: float = -inf
+
+    def close(self) -> None:
+        if self.job is not None:
+            self.job.cancel()
+        if self.client is not None:
+            self.client.close()
+
+
+class ConnectWatch(QObject):
+    """The page shows one group of workers, and one of its connectors."""
+
+    changed = Signal()
+
+    def __init__(self, context: WindowContext) -> None:
+        super().__init__(context)
+        self._context = context
+        self.states: dict[str, ConnectState] = {}
+        self._followed: dict[str, _Followed] = {}
+        self._allowed: set[str] = set()
+        self._group_id = self._name = ""
+        context.changed.connect(self._follow)
+        context.closing.connect(self._close)
+        context.selection.changed.connect(self._selected)
+
+    @property
+    def state(self) -> ConnectState | None:
+        """Of the chosen group, or else of the first by name."""
+        return self.states.get(self._group_id) or self.states.get(min(self.states, default=""))
+
+    @property
+    def connector(self) -> Connector | None:
+        """The chosen one, or else the first by name."""
+        connectors = {} if self.state is None else self.state.connectors
+        return connectors.get(self._name) or next(iter(connectors.values()), None)
+
+    @property
+    def has_groups(self) -> bool:
+        """Whether the cluster has a group of workers, even if nothing more is known of it yet."""
+        return bool(self._followed)
+
+    def choose_group(self, group_id: str) -> None:
+        """Show another group of workers."""
+        self._group_id = group_id
+        self.changed.emit()
+
+    def allow(self, url: str) -> None:
+        """Call this address of another machine, for as long as the window lives."""
+        self._allowed.add(url)
+        self.hurry()
+
+    def hurry(self) -> None:
+        """Look again without the pause."""
+        for followed in self._followed.values():
+            followed.looked_at = -inf
+        self._follow()
+
+    def _selected(self, link: Link | None) -> None:
+        if link is not None and link.row and link == Link.connector(link.row):
+            self._name = link.row
+            having = (state.group_id for state in (self.state, *self.states.values()) if state and link.row in state.connectors)
+            self.choose_group(next(having, self._group_id))
+
+    def _follow(self) -> None:
+        context = self._context
+        if context.is_past:
+            return
+        groups = {group.group_id: group for group in context.cluster.groups.values() if is_of_workers(group)}
+        for gone in self._followed.keys() - groups.keys():
+            self._followed.pop(gone).close()
+            self.states.pop(gone, None)
+            self.changed.emit()
+        pause_s = PAUSE_ON_SHOW_S if context.stage.current == CONNECT else PAUSE_S
+        for group_id, group in groups.items():
+            followed = self._followed.setdefault(group_id, _Followed())
+            if (followed.job is None or not followed.job.is_running) and time.monotonic() - followed.looked_at >= pause_s:
+                self._look(followed, group, is_only_group=len(groups) == 1)
+
+    def _look(self, followed: _Followed, group: Group, *, is_only_group: bool) -> None:
+        cluster, gateway, group_id = self._context.cluster, self._context.gateway, group.group_id
+        followed.urls = {one.member_id: url for one in group.members if (url := one.worker_url or followed.urls.get(one.member_id))}
+        levels = (one.level for one in cluster.connections.values() if one.level.reads)
+        read = {
+            one.client_id.rpartition("-")[2]: one.reads[0][0] for one in levels if workers_group(one.client_id, self._followed) == group_id
+        }
+        known: dict[str, Any] = {
+            "urls": [*{*followed.urls.values()}],
+            "topics": {*cluster.topics},
+            "allowed": {*self._allowed},
+            "is_only_group": is_only_group,
+            "in_focus": "" if self.connector is None else self.connector.name,
+        }
+
+        def work(job: Job) -> ConnectState:
+            # These imports take long enough to be felt in the Qt thread.
+            from kafkalab.connect.replay import Store
+            from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
+            from kafkalab.engine.client.client import KafkaClient
+            from kafkalab.engine.client.metadata import parse_bootstrap_servers
+
+            if followed.watcher is None:
+                servers = lambda: parse_bootstrap_servers(gateway.access().bootstrap_servers)  # noqa: E731
+                followed.client = KafkaClient(servers, CLIENT_ID, timeout_s=TIMEOUT_S, security=gateway.access().security)
+                followed.watcher = ConnectWatcher(followed.client, group_id)
+            try:
+                return followed.watcher.look(WorkerSighting(read_topics={one: read[one] for one in Store if one in read}, **known))
+            finally:
+                if job.cancelled.is_set():
+                    followed.close()
+
+        followed.job = self._context.jobs.start(work, owner=self, on_result=self._take, on_end=partial(self._ended, followed))
+
+    def _ended(self, followed: _Followed) -> None:
+        followed.looked_at = time.monotonic()
+
+    def _take(self, state: ConnectState) -> None:
+        if self.states.get(state.group_id) != state:
+            self.states[state.group_id] = state
+            self.changed.emit()
+
+    def _close(self) -> None:
+        for followed in self._followed.values():
+            followed.close()

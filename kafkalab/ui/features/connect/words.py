@@ -1,0 +1,86 @@
+"""States of connectors in words, and what the Connect page says in its head."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.ui.language import tr, tr_message, translatable, trn
+from kafkalab.ui.model.connect import ConnectorSign
+from kafkalab.ui.model.links import CONNECT, Link
+from kafkalab.ui.model.notice import NoticeAction
+from kafkalab.ui.model.states import Sign, Tone
+from kafkalab.ui.shell.page_head import Diagnosis, Heading
+from kafkalab.ui.theme.formats import short_name
+
+if TYPE_CHECKING:
+    from kafkalab.connect.connectors import Connector, RunStatus
+    from kafkalab.connect.watcher import ConnectState
+
+CAUSE_LENGTH_MAX: Final = 300
+STATE_SIGNS: Final = {
+    "RUNNING": Sign("●", translatable("running"), Tone.OK),
+    "PAUSED": Sign("‖", translatable("paused"), Tone.MUTED),
+    "STOPPED": Sign("■", translatable("stopped"), Tone.MUTED),
+    "FAILED": Sign("✕", translatable("failed"), Tone.ERROR),
+    "UNASSIGNED": Sign("○", translatable("unassigned"), Tone.MUTED),
+    "RESTARTING": Sign("○", translatable("restarting"), Tone.MUTED),
+}
+_ORPHANED: Final = Sign("▲", translatable("its worker is gone"), Tone.WARN)
+
+
+def status_sign(status: RunStatus, state: ConnectState) -> Sign:
+    """A worker that is killed cannot take back its last report."""
+    if status.state in ("RUNNING", "PAUSED", "RESTARTING") and all(one.worker_id != status.worker_id for one in state.workers):
+        return _ORPHANED
+    return STATE_SIGNS.get(status.state) or Sign("○", status.state[:40], Tone.MUTED)
+
+
+def connector_sign(connector: Connector, state: ConnectState) -> ConnectorSign:
+    """Of the connector together with its tasks: Connect calls a connector RUNNING whose tasks have all failed."""
+    own, tasks = status_sign(connector.status, state), [status_sign(one, state) for one in connector.tasks.values()]
+    if (failed := tasks.count(STATE_SIGNS["FAILED"])) and own.tone is not Tone.ERROR:
+        return ConnectorSign(connector.is_sink, f"✕ {trn('{n} task failed', '{n} tasks failed', failed)}", Tone.ERROR)
+    sign = _ORPHANED if _ORPHANED in tasks and own.tone is not Tone.ERROR else own
+    return ConnectorSign(connector.is_sink, f"{sign.glyph} {sign.word}", sign.tone)
+
+
+def heading(state: ConnectState | None) -> Heading:
+    """The group with its counts."""
+    if state is None:
+        return Heading(tr("Kafka Connect"))
+    facts = (
+        str(Link.group(state.group_id)),
+        trn("{n} worker", "{n} workers", len(state.workers)),
+        trn("{n} connector", "{n} connectors", len(state.connectors)),
+        trn("{n} task", "{n} tasks", sum(len(one.tasks) for one in state.connectors.values())),
+    )
+    return Heading(tr("Kafka Connect"), facts)
+
+
+def of_connector(connector: Connector, state: ConnectState) -> Diagnosis | None:
+    """Why it does not run."""
+    name, link = short_name(connector.name, 60), Link.connector(connector.name)
+    if connector.failures:
+        number, status = connector.failures[0]
+        headline = tr("The connector {name} has failed.") if number < 0 else tr("Task {number} of {name} has failed.")
+        actions = (NoticeAction(tr("Restart what has failed"), "connect.restart_failed", link),) * state.can_be_called
+        return Diagnosis(headline.format(name=name, number=number), status.cause[:CAUSE_LENGTH_MAX], actions, Tone.ERROR)
+    if state.workers and connector_sign(connector, state).tone is Tone.WARN:
+        cause = tr("The other workers take over after scheduled.rebalance.max.delay.ms, by default 5 minutes, unless it comes back.")
+        return Diagnosis(tr("A worker of {name} has left the group.").format(name=name), cause)
+    return None
+
+
+def of_workers(state: ConnectState) -> Diagnosis | None:
+    """Why the page may be out of date, or cannot change anything."""
+    if not state.workers:
+        return Diagnosis(tr("{group} has no worker, so no connector runs.").format(group=state.group_id)) if state.connectors else None
+    if state.problem:
+        return Diagnosis(tr("The connectors cannot be read at the moment."), tr_message(state.problem))
+    if state.can_be_called:
+        return None
+    if remote := next((one.url for one in state.workers if one.needs_consent), ""):
+        cause = tr("KafkaLab calls it only when you say so. Until then nothing can be changed, and passwords are told by their names only.")
+        action = NoticeAction(tr("Call this address"), "connect.call", Link.place(CONNECT), remote)
+        return Diagnosis(tr("The worker at {url} is on another machine.").format(url=remote), cause, (action,), Tone.MUTED)
+    return Diagnosis(tr("No worker answers, so nothing can be changed."), tr_message(state.workers[0].problem))
