@@ -1555,6 +1555,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>writes {topics}</source>
+      <translation>{topics} 쓰기</translation>
+    </message>
+    <message>
       <source>unnamed client</source>
       <translation>이름 없는 클라이언트</translation>
     </message>
@@ -1571,6 +1575,20 @@
       <translation>
         <numerusform>{name} (멤버 {n}개)</numerusform>
       </translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} ({n} workers)</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>reads {topics}</source>
+      <translation>{topics} 읽기</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
     </message>
     <message>
       <source>producer {id}</source>
@@ -1673,6 +1691,17 @@
     <message>
       <source>{node_id} in epoch {epoch}</source>
       <translation>{node_id} (에포크 {epoch})</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/connect.py</name>
+    <message>
+      <source>{name} (sink)</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{name} (source)</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
