@@ -1,4 +1,4 @@
-"""kafka-streams-groups.sh: Kafka Streams applications with group.protocol=streams (KIP-1071). KafkaLab's own brokers have none."""
+"""kafka-streams-groups.sh: Kafka Streams applications with group.protocol=streams (KIP-1071)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ from kafkalab.engine.client.partition_requests import error_of
 from kafkalab.engine.client.topics import deletion_request
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.coordinator.group.streams.description import processors_of
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.streams import ProcessorFacts
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.command import ToolCommand
 from kafkalab.tools.frame.errors import ToolError, UsageError, as_tool_error
@@ -26,6 +28,7 @@ from kafkalab.tools.group_tools.options import (
     EXPORT,
     GROUP_OPTIONS,
     TOPIC_OPTIONS,
+    VIEWS,
     bracketed,
     require_mode,
     takes_one_of,
@@ -35,7 +38,7 @@ from kafkalab.tools.group_tools.tool import Row, nested, quoted
 from kafkalab.tools.operations.lookups import commas, partition_order, partitions_in_topics
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import StreamsGroupDescribeResponse
+    from kafkalab.engine.protocol.messages import StreamsGroupDescribeRequest, StreamsGroupDescribeResponse
 
 _STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
 _MEMBER_COLUMNS: Final = (
@@ -63,6 +66,36 @@ def _tasks(assignment: Any, prefix: str = "") -> dict[str, dict[str, Sequence[in
     return {prefix + role: {one.subtopology_id: one.partitions for one in getattr(assignment, f"{role}_tasks")} for role in roles}
 
 
+def _topology_text(nodes: Sequence[ProcessorFacts]) -> str:
+    """In the form of ``Topology.describe()``."""
+    predecessors: dict[str, list[str]] = {}
+    parts: dict[str, list[ProcessorFacts]] = {}
+    title = ""
+    for node in nodes:
+        for name in node.successors:
+            predecessors.setdefault(name, []).append(node.name)
+        if node.subtopology_id is not None:
+            title = node.subtopology_id
+        elif node.role == "source":
+            title = f"{len(parts)} for global store (will not generate tasks)"
+        parts.setdefault(title, []).append(node)
+    lines = ["Topologies:"]
+    for title, part in parts.items():
+        lines.append(f"   Sub-topology: {title}")
+        for node in part:
+            uses = {
+                "source": f"topics: [{commas(sorted(node.topics), ', ')}]",
+                "processor": f"stores: [{commas(sorted(node.stores), ', ')}]",
+                "sink": f"topic: {commas(node.topics) or 'null'}",
+            }
+            lines.append(f"    {node.role.title()}: {node.name} ({uses[node.role]})")
+            for arrow, names, without in (("-->", node.successors, "sink"), ("<--", predecessors.get(node.name, ()), "source")):
+                if node.role != without:
+                    lines.append(f"      {arrow} {commas(sorted(names), ', ') or 'none'}")
+        lines.append("")
+    return "\n".join([*lines, ""])
+
+
 class _StreamsGroups(NewerGroupTool):
     kind = "streams"
     states = ("Stable", "Empty", "Dead", "Assigning", "Reconciling", "NotReady")
@@ -70,9 +103,13 @@ class _StreamsGroups(NewerGroupTool):
     partial_deletion_end = "."
     describing_api = ApiKey.STREAMS_GROUP_DESCRIBE
     not_own = "does not exist or is not a streams group"
-    alternative = " Applications with group.protocol=classic, the default, are shown by kafka-consumer-groups.sh."
+    alternative = "Applications with group.protocol=classic, the default, are shown by kafka-consumer-groups.sh."
 
     def describe(self) -> None:
+        if self.call.has("topology"):
+            for name in self.groups():
+                self._print_topology(name)
+            return
         for group in map(self.description, self.groups()):
             if self.call.has("state"):
                 if not group.members:
@@ -85,6 +122,16 @@ class _StreamsGroups(NewerGroupTool):
                 self.table(_MEMBER_COLUMNS, [self._member_row(group, one) for one in group.members], gap=False)
             else:
                 self._print_offsets(group)
+
+    def _print_topology(self, name: str) -> None:
+        body: StreamsGroupDescribeRequest.Body = {"group_ids": [name], "include_topology_description": True}
+        (group,) = self.ask(name, ApiKey.STREAMS_GROUP_DESCRIBE, body, lambda one: one.groups).groups
+        if group.topology_description is None:
+            hint = "It needs clients and brokers of Kafka 4.4 or KafkaLab's, and a member that has run since the coordinator last changed."
+            self.fail(f"No topology description is stored for streams group '{name}'.", hint)
+            return
+        nodes = processors_of(group.topology_description)
+        self.call.print(_topology_text(nodes), {"group": name, "nodes": [node._asdict() for node in nodes]})
 
     def _member_row(self, group: StreamsGroupDescribeResponse.Group, member: StreamsGroupDescribeResponse.Member) -> Row:
         tasks = _tasks(member.assignment) | (_tasks(member.target_assignment, "target_") if self.call.has("verbose", "json") else {})
@@ -203,6 +250,8 @@ def _run(call: ToolCall) -> int:
         if len(groups := call.texts("group")) > 1:
             raise UsageError(f"Option [delete-offsets] supports only one [group] at a time, but found: {show(groups)}")
     require_mode(call)
+    takes_one_of(call, "topology", "describe")
+    call.forbid("topology", *VIEWS)
     takes_one_of(call, "delete-all-internal-topics", "delete", "reset-offsets")
     if action == "reset-offsets" and call.has("delete-all-internal-topics") and not call.has("execute"):
         raise UsageError("Option [delete-all-internal-topics] takes [execute] when [reset-offsets] is used.")
@@ -217,6 +266,7 @@ def _run(call: ToolCall) -> int:
 COMMAND: Final = ToolCommand(
     [
         *GROUP_OPTIONS,
+        Option("topology", "Describe the processors of the topology."),
         TOPIC_OPTIONS[0]._replace(name="input-topic"),
         Option("all-input-topics", "All source topics of the topology in which the group has offsets."),
         *ALL_TARGETS,

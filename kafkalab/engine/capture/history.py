@@ -20,7 +20,14 @@ ORDER: Final = attrgetter("arrived_ms", "number")
 _WITHOUT_ANSWER: Final = frozenset({Delivery.QUEUED, Delivery.WAITING, Delivery.UNANSWERED})
 _PRODUCE: Final = int(ApiKey.PRODUCE)
 _OF_READERS: Final = frozenset(
-    {ApiKey.JOIN_GROUP, ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT}
+    {
+        ApiKey.JOIN_GROUP,
+        ApiKey.HEARTBEAT,
+        ApiKey.CONSUMER_GROUP_HEARTBEAT,
+        ApiKey.STREAMS_GROUP_HEARTBEAT,
+        ApiKey.OFFSET_COMMIT,
+        ApiKey.TXN_OFFSET_COMMIT,
+    }
 )
 MEMBERSHIPS_MAX: Final = 10_000
 

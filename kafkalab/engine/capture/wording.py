@@ -258,6 +258,13 @@ def _asked_member_heartbeat(row: Row, request: Any, say: Voice) -> str:
     return say.tr("leaves") if request.member_epoch < 0 else say.tr("epoch {epoch}").format(epoch=request.member_epoch)
 
 
+def _asked_streams_heartbeat(row: Row, request: Any, say: Voice) -> str:
+    if request.member_epoch:
+        return _asked_member_heartbeat(row, request, say)
+    parts = () if request.topology is None else request.topology.subtopologies
+    return say.tr("joins for {topics}").format(topics=_listed((topic for part in parts for topic in part.source_topics), say))
+
+
 def _asked_configs(row: Row, request: Any, say: Voice) -> str:
     return _listed((f"{one.resource_name} {entry.name}".strip() for one in request.resources for entry in one.configs), say)
 
@@ -284,6 +291,7 @@ _ASKED: Final[dict[int, _Words]] = {
     ApiKey.HEARTBEAT: lambda row, request, say: _generation(request.generation_id, say),
     ApiKey.LEAVE_GROUP: _asked_leave,
     ApiKey.CONSUMER_GROUP_HEARTBEAT: _asked_member_heartbeat,
+    ApiKey.STREAMS_GROUP_HEARTBEAT: _asked_streams_heartbeat,
     ApiKey.API_VERSIONS: lambda row, request, say: f"{request.client_software_name} {request.client_software_version}".strip(),
     ApiKey.SASL_HANDSHAKE: lambda row, request, say: request.mechanism,
     ApiKey.INIT_PRODUCER_ID: lambda row, request, say: say.tr("a producer id") if request.producer_id < 0 else say.tr("a new epoch"),
@@ -344,6 +352,11 @@ def _answered_member_heartbeat(row: Row, response: Any, say: Voice) -> str:
     return _assigned(((name_of_topic(row, one), index) for one in response.assignment.topic_partitions for index in one.partitions), say)
 
 
+def _answered_streams_heartbeat(row: Row, response: Any, say: Voice) -> str:
+    tasks = (f"{ids.subtopology_id}_{one}" for ids in response.active_tasks or () for one in ids.partitions)
+    return _listed((one.status_detail for one in response.status or ()), say) or _listed(tasks, say)
+
+
 def _answered_producer_id(row: Row, response: Any, say: Voice) -> str:
     text = say.tr("producer id {id}, epoch {epoch}")
     return text.format(id=response.producer_id, epoch=response.producer_epoch) if response.producer_id >= 0 else ""
@@ -361,6 +374,7 @@ _ANSWERED: Final[dict[int, _Words]] = {
     ApiKey.JOIN_GROUP: _answered_join,
     ApiKey.SYNC_GROUP: lambda row, response, say: _assigned(assigned_partitions(response.assignment), say),
     ApiKey.CONSUMER_GROUP_HEARTBEAT: _answered_member_heartbeat,
+    ApiKey.STREAMS_GROUP_HEARTBEAT: _answered_streams_heartbeat,
     ApiKey.INIT_PRODUCER_ID: _answered_producer_id,
     ApiKey.END_TXN: _answered_producer_id,
 }

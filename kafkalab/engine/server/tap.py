@@ -443,4 +443,11 @@ def _is_idle(ctx: RequestContext, body: Any) -> bool:
         return not any(part.get("records") for topic in body.get("responses", ()) for part in topic["partitions"])
     if ctx.api_key is ApiKey.CONSUMER_GROUP_HEARTBEAT:
         return ctx.request.member_epoch > 0 and ctx.request.topic_partitions is None and body.get("assignment") is None
+    if ctx.api_key is ApiKey.STREAMS_GROUP_HEARTBEAT:
+        return (
+            ctx.request.member_epoch > 0
+            and ctx.request.active_tasks is None
+            and body.get("active_tasks") is None
+            and not body.get("status")
+        )
     return ctx.api_key in _HEARTBEATS

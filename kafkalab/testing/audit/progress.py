@@ -30,6 +30,7 @@ WORK_OF: Final = {
     "SyncGroup": Work.MEMBERSHIP,
     "Heartbeat": Work.MEMBERSHIP,
     "ConsumerGroupHeartbeat": Work.MEMBERSHIP,
+    "StreamsGroupHeartbeat": Work.MEMBERSHIP,
 }
 
 
@@ -42,7 +43,7 @@ def work_done_by(row: Row) -> Work | None:
         return None
     if row.api == "EndTxn" and not row.decoded_request.committed:
         return None
-    if row.api == "ConsumerGroupHeartbeat" and getattr(row.decoded_request, "member_epoch", 0) < 0:
+    if row.api.endswith("GroupHeartbeat") and getattr(row.decoded_request, "member_epoch", 0) < 0:
         return None  # The member leaves.
     return work
 

@@ -25,7 +25,7 @@ class NewerGroupTool(GroupTool):
     describing_api: ClassVar[Api]
     not_own: ClassVar[str]
     """Kafka's words for a group that is not of this type."""
-    alternative: ClassVar[str] = ""
+    alternative: ClassVar[str] = "KafkaLab's brokers do not."
 
     @cached_property
     def lack(self) -> str | None:
@@ -34,7 +34,7 @@ class NewerGroupTool(GroupTool):
             return None
         return (
             f"This cluster has no {self.kind} groups: its brokers do not serve {API_SPECS[self.describing_api].name}. "
-            f"Apache Kafka has them by default since 4.2, and KafkaLab's brokers do not.{self.alternative}"
+            f"Apache Kafka has them by default since 4.2. {self.alternative}"
         )
 
     def listings(self, types: Collection[str] = ()) -> list[GroupListing]:

@@ -437,7 +437,7 @@ class Group:
     state: str = "Empty"
     since_ms: float = 0.0
     cause: str = ""  # of the last change of state
-    group_type: str = "classic"  # or "consumer" (KIP-848)
+    group_type: str = "classic"  # or "consumer" (KIP-848), "streams" (KIP-1071)
     generation: int = -1  # the group epoch of a consumer group
     assignment_epoch: int = -1  # of a consumer group: the epoch of the target assignment
     coordinator_id: int = -1
@@ -464,8 +464,8 @@ class Group:
 
     @property
     def is_consumer_type(self) -> bool:
-        """Whether the coordinator assigns the partitions (KIP-848)."""
-        return self.group_type == "consumer"
+        """Whether the coordinator assigns the partitions (KIP-848) or tasks (KIP-1071)."""
+        return self.group_type != "classic"
 
     @property
     def epoch_words(self) -> str:

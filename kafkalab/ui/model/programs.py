@@ -42,7 +42,7 @@ COMMON_APIS: Final = frozenset(
         "ApiVersions", "Metadata", "FindCoordinator", "InitProducerId", "ListOffsets", "OffsetForLeaderEpoch", "Fetch", "Produce",
         "SaslHandshake", "SaslAuthenticate",
         "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup", "OffsetCommit", "OffsetFetch",
-        "ConsumerGroupHeartbeat", "AddPartitionsToTxn", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn",
+        "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "AddPartitionsToTxn", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn",
         "GetTelemetrySubscriptions", "PushTelemetry",
     }
 )  # fmt: skip

@@ -91,6 +91,7 @@ GROUP_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
         "Empty": Sign("○", translatable("empty"), Tone.MUTED),
         "PreparingRebalance": Sign("◌", translatable("rebalancing"), Tone.WARN),
         "CompletingRebalance": Sign("◌", translatable("rebalancing"), Tone.WARN),
+        "NotReady": Sign("▲", translatable("not ready"), Tone.WARN),
         "Assigning": Sign("◌", translatable("assigning"), Tone.WARN),
         "Reconciling": Sign("◌", translatable("reconciling"), Tone.WARN),
         "Stable": Sign("●", translatable("stable"), Tone.OK),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final
@@ -11,6 +12,8 @@ import pytest
 from confluent_kafka import Producer
 
 from kafkalab import Lab
+from kafkalab.engine.telemetry.levels import GroupKey, GroupLevel
+from kafkalab.engine.telemetry.streams import StreamsFacts
 from tests.conformance.conftest import PATIENT_FAILOVER, SHORT_SESSIONS
 from tests.conformance.faults.test_transactions_failover import GROUP_KEY, coordinator
 from tests.support.apache import apache_kafka
@@ -148,3 +151,37 @@ def test_the_smoke_test_of_kafka_streams_passes_exactly_once(lab: Lab, tmp_path:
             driver.finish()
             assert {"ALL-RECORDS-DELIVERED", "SUCCESS"} <= set(driver.said.splitlines())
             assert "PROCESSED-MORE-THAN-GENERATED" not in driver.said
+
+
+def test_the_smoke_test_passes_in_a_streams_group(lab: Lab, tmp_path: Path) -> None:
+    """``KAFKA_VERSION`` chooses the client, and ``KAFKALAB_STREAMS_GUARANTEE`` its ``processing.guarantee``."""
+    for topic in SMOKE_TOPICS.split():
+        lab.create_topic(topic, partitions=2, replication_factor=3)
+    settings = {
+        "bootstrap.servers": lab.bootstrap_servers,
+        "group.protocol": "streams",
+        "processing.guarantee": os.environ.get("KAFKALAB_STREAMS_GUARANTEE", "exactly_once_v2"),
+        "replication.factor": 3,
+        "commit.interval.ms": 500,
+        "transaction.timeout.ms": 60_000,
+    }
+    files = [properties(tmp_path / f"{name}.properties", settings | {"state.dir": (tmp_path / name).as_posix()}) for name in ("a", "b")]
+    # The client's jars come first. The application's classes are only in the tests of the followed release.
+    jars = os.pathsep.join(apache_kafka.classpath(one, "streams-tests") for one in (apache_kafka.VERSION, apache_kafka.FOLLOWED_VERSION))
+    source = Path(__file__).parents[1] / "java" / "StreamsSmoke.java"
+    command = apache_kafka.java_client(str(source), lab.bootstrap_servers, *files, jars=jars)
+    command.insert(1, f"-Djava.io.tmpdir={tmp_path}")
+
+    def facts() -> StreamsFacts:
+        level = lab.hub.levels()[GroupKey("SmokeTest")]
+        assert isinstance(level, GroupLevel) and level.streams is not None
+        return level.streams
+
+    with Program(command, tmp_path / "smoke.log") as smoke:
+        wait_for(lambda: lab.describe().partition("echo", 0).high_watermark > 50 or not smoke.is_running, "the first results", WAIT_S)
+        assert len({member.process_id for member in facts().members}) == 2
+        lab.kill(coordinator(lab, "SmokeTest", GROUP_KEY))
+        smoke.finish(2 * WAIT_S)
+        assert {"ALL-RECORDS-DELIVERED", "SUCCESS"} <= set(smoke.said.splitlines())
+    # Clients send the description since 4.4, and the second coordinator has asked for it again.
+    assert bool(facts().processors) == (apache_kafka.VERSION >= "4.4")

@@ -36,7 +36,8 @@ def likened(value: Any, field: str = "") -> Any:
     return "an id" if isinstance(value, uuid.UUID) else value
 
 
-@pytest.mark.parametrize("case", CASES, ids=str)
+# Kafka 4.3 does not take descriptions of topologies.
+@pytest.mark.parametrize("case", [one for one in CASES if one.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE], ids=str)
 def test_answers_are_those_of_apache_kafka(ours: GuardedCluster, apache: GuardedCluster, case: Case) -> None:
     for user in USERS:
         for names in (("open",), ("secret", "open")) if callable(case.body) else ((),):

@@ -65,9 +65,16 @@ def test_a_release_is_named_in_several_ways(text: str, name: str) -> None:
     assert release_named(text).name == name
 
 
-def test_the_newest_release_has_all_that_is_served_but_three_versions_of_the_next() -> None:
-    later = (ApiKey.API_VERSIONS, ApiKey.TXN_OFFSET_COMMIT, ApiKey.DELETE_GROUPS)
-    expected = [replace(spec, max_version=spec.max_version - (spec.key in later)) for spec in served(on_controller=False)]
+def test_the_newest_release_has_all_that_is_served_but_the_versions_of_the_next() -> None:
+    later = (
+        ApiKey.API_VERSIONS,
+        ApiKey.TXN_OFFSET_COMMIT,
+        ApiKey.DELETE_GROUPS,
+        ApiKey.STREAMS_GROUP_HEARTBEAT,
+        ApiKey.STREAMS_GROUP_DESCRIBE,
+    )
+    known = [spec for spec in served(on_controller=False) if spec.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE]
+    expected = [replace(spec, max_version=spec.max_version - (spec.key in later)) for spec in known]
     assert list(release_named("4.x").specs.values()) == expected
 
 

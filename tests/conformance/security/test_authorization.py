@@ -13,6 +13,7 @@ from kafkalab.engine.common.acls import AclFilter, AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 from kafkalab.engine.record.batch import Record, build_batch
+from tests.support.clients.stream_thread import word_count
 from tests.support.clusters.guarded_cluster import USERS, GuardedCluster, acl, apache, errors_in, ours, plain
 from tests.support.clusters.guarded_requests import CASES, Case, refusals
 from tests.support.waiting import wait_for
@@ -85,6 +86,20 @@ def test_a_regular_expression_matches_only_visible_topics(cluster: GuardedCluste
     assert {one["topic_id"] for one in wait_for(assigned, "an assignment")} == {cluster.topic_ids[name] for name in topics}
     described = cluster.ask("Describe", ApiKey.CONSUMER_GROUP_DESCRIBE, {"group_ids": [member["group_id"]]})
     assert errors_in(described) == [REFUSED] * ("secret" in topics)
+
+
+def test_a_streams_application_needs_describe_on_its_topics_and_create_on_the_internal_ones(ours: GuardedCluster) -> None:
+    def join(user: str, source: str = "open") -> Any:
+        member = {"group_id": "open-app", "member_id": user, "rebalance_timeout": 60_000, "topology": word_count("open-app", source)}
+        return ours.ask(user, ApiKey.STREAMS_GROUP_HEARTBEAT, member)
+
+    assert join("All", "secret")["error_code"] == REFUSED
+    assert "Unauthorized to CREATE on topics open-app-words-repartition, open-app-counts-changelog." in repr(join("Read")["status"])
+    wait_for(lambda: "Internal topics are missing" not in repr(join("All")["status"]), "the internal topics")
+    assert errors_in(ours.ask("Describe", ApiKey.STREAMS_GROUP_DESCRIBE, {"group_ids": ["open-app"]})) == []
+    hidden = {"group_id": "open-hidden", "member_id": "m", "rebalance_timeout": 60_000, "topology": word_count("open-app", "secret")}
+    ours.insist(ApiKey.STREAMS_GROUP_HEARTBEAT, hidden)
+    assert errors_in(ours.ask("Describe", ApiKey.STREAMS_GROUP_DESCRIBE, {"group_ids": ["open-hidden"]})) == [REFUSED]
 
 
 def test_deleting_by_id_tells_the_name_only_with_describe(cluster: GuardedCluster) -> None:

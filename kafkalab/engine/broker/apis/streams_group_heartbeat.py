@@ -17,6 +17,7 @@ from kafkalab.engine.broker.group_protocols import require_protocol
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group import Caller
+from kafkalab.engine.coordinator.group.streams.groups import UNCHANGED
 from kafkalab.engine.protocol.offsets_topic import InternalTopic
 
 if TYPE_CHECKING:
@@ -59,4 +60,4 @@ def error_response(
     request: StreamsGroupHeartbeatRequest, error: Errors, message: str | None, version: int
 ) -> StreamsGroupHeartbeatResponse.Body:
     """The response with an error."""
-    return {"error_code": error, "error_message": message}
+    return UNCHANGED | {"error_code": error, "error_message": message}

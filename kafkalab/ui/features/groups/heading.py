@@ -108,6 +108,8 @@ def group_line(group: Group, now_ms: float) -> str:
 
 
 def _protocol_words(group: Group) -> str:
+    if group.group_type == "streams":
+        return tr("streams protocol, {assignor}").format(assignor=group.protocol)
     if group.is_consumer_type:
         return tr("consumer protocol, {assignor}").format(assignor=group.protocol)
     if group.protocol_type == "consumer":

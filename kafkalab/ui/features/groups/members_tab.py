@@ -232,9 +232,11 @@ class GroupsView(StageView):
             # Importing the coordinator takes 0.1 s, so it waits until it is needed.
             from kafkalab.engine.coordinator.group.consumer import states as consumer_states
             from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS
+            from kafkalab.engine.coordinator.group.streams import states as streams_states
 
-            states: Iterable[tuple[str, Iterable[str]]]
-            states = consumer_states.VALID_PREVIOUS.items() if group.is_consumer_type else VALID_PREVIOUS.items()
+            tables: dict[str, Iterable[tuple[str, Iterable[str]]]]
+            tables = {"consumer": consumer_states.VALID_PREVIOUS.items(), "streams": streams_states.VALID_PREVIOUS.items()}
+            states = tables.get(group.group_type, VALID_PREVIOUS.items())
             shown = self._diagrams[group.group_type] = StateDiagram({str(state): set(map(str, before)) for state, before in states})
             shown.set_theme(self._theme)
             self._diagram_place.addWidget(shown)
