@@ -247,6 +247,10 @@
       <translation>마지막 리밸런스 {span} 소요</translation>
     </message>
     <message>
+      <source>streams protocol, {assignor}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>consumer protocol, {assignor}</source>
       <translation>consumer 프로토콜, {assignor}</translation>
     </message>

@@ -5,58 +5,58 @@
     <name>kafkalab/ui/features/java/feature.py</name>
     <message>
       <source>Start a Connect worker</source>
-      <translation type="unfinished" />
+      <translation>Connect 워커 시작</translation>
     </message>
     <message>
       <source>Start a word count</source>
-      <translation type="unfinished" />
+      <translation>단어 세기 시작</translation>
     </message>
     <message>
       <source>Java programs</source>
-      <translation type="unfinished" />
+      <translation>Java 프로그램</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/java/jars_dialog.py</name>
     <message>
       <source>Looking for Java</source>
-      <translation type="unfinished" />
+      <translation>Java 찾는 중</translation>
     </message>
     <message>
       <source>They are fetched once from {server}, checked against known checksums, and kept in {folder}.</source>
-      <translation type="unfinished" />
+      <translation>{server}에서 한 번 받아 알려진 체크섬과 대조한 뒤 {folder}에 보관합니다.</translation>
     </message>
     <message>
       <source>Download {size} MB</source>
-      <translation type="unfinished" />
+      <translation>{size} MB 다운로드</translation>
     </message>
     <message>
       <source>Apache Kafka's jars</source>
-      <translation type="unfinished" />
+      <translation>Apache Kafka의 jar</translation>
     </message>
     <message>
       <source>Kafka Connect is a Java program, and KafkaLab runs Apache's own. That needs {size} MB of jars.</source>
-      <translation type="unfinished" />
+      <translation>Kafka Connect는 Java 프로그램이며 KafkaLab은 Apache의 것을 그대로 실행합니다. jar {size} MB가 필요합니다.</translation>
     </message>
     <message>
       <source>Kafka's word count is a Java program, and KafkaLab runs Apache's own. That needs {size} MB of jars.</source>
-      <translation type="unfinished" />
+      <translation>Kafka의 단어 세기는 Java 프로그램이며 KafkaLab은 Apache의 것을 그대로 실행합니다. jar {size} MB가 필요합니다.</translation>
     </message>
     <message>
       <source>Use a Kafka folder…</source>
-      <translation type="unfinished" />
+      <translation>Kafka 폴더 사용…</translation>
     </message>
     <message>
       <source>Fetching jars</source>
-      <translation type="unfinished" />
+      <translation>jar 받는 중</translation>
     </message>
     <message>
       <source>{done} of {size} MB</source>
-      <translation type="unfinished" />
+      <translation>{size} MB 중 {done} MB</translation>
     </message>
     <message>
       <source>The folder into which Apache Kafka was unpacked</source>
-      <translation type="unfinished" />
+      <translation>Apache Kafka의 압축을 푼 폴더</translation>
     </message>
   </context>
   <context>
@@ -99,15 +99,15 @@
     </message>
     <message>
       <source>REST address</source>
-      <translation type="unfinished" />
+      <translation>REST 주소</translation>
     </message>
     <message>
       <source>Process</source>
-      <translation type="unfinished" />
+      <translation>프로세스</translation>
     </message>
     <message>
       <source>Java programs</source>
-      <translation type="unfinished" />
+      <translation>Java 프로그램</translation>
     </message>
     <message>
       <source>Kill</source>
@@ -127,31 +127,31 @@
     </message>
     <message>
       <source>Plug-in folder</source>
-      <translation type="unfinished" />
+      <translation>플러그인 폴더</translation>
     </message>
     <message>
       <source>File folder</source>
-      <translation type="unfinished" />
+      <translation>파일 폴더</translation>
     </message>
     <message>
       <source>Put each plug-in into a subfolder, and restart the worker</source>
-      <translation type="unfinished" />
+      <translation>플러그인마다 하위 폴더에 넣고 워커를 재시작하세요</translation>
     </message>
     <message>
       <source>File connectors look here for files that are named without a folder</source>
-      <translation type="unfinished" />
+      <translation>파일 커넥터는 폴더 없이 지정한 파일을 여기서 찾습니다</translation>
     </message>
     <message>
       <source>Filter the log</source>
-      <translation type="unfinished" />
+      <translation>로그 필터</translation>
     </message>
     <message>
       <source>The program's log</source>
-      <translation type="unfinished" />
+      <translation>프로그램의 로그</translation>
     </message>
     <message>
       <source>Only the running cluster has the log.</source>
-      <translation type="unfinished" />
+      <translation>로그는 실행 중인 클러스터에만 있습니다.</translation>
     </message>
   </context>
 </TS>

@@ -234,6 +234,10 @@
       <translation>유형</translation>
     </message>
     <message>
+      <source>streams protocol (KIP-1071)</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>consumer protocol (KIP-848)</source>
       <translation>consumer 프로토콜(KIP-848)</translation>
     </message>
@@ -3646,6 +3650,10 @@
     <message>
       <source>rebalancing</source>
       <translation>리밸런스 중</translation>
+    </message>
+    <message>
+      <source>not ready</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>assigning</source>
