@@ -25,7 +25,7 @@ class RunStatus(msgspec.Struct, frozen=True):
     id: int = -1
 
     @property
-    def cause(self) -> str:
+    def root_cause(self) -> str:
         """The innermost exception of the trace, which usually says what to mend."""
         lines = (self.trace or "").splitlines() or [""]
         return next((line.removeprefix("Caused by: ") for line in reversed(lines) if line.startswith("Caused by: ")), lines[0])

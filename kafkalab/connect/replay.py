@@ -145,7 +145,7 @@ class ConnectReplay:
         # The worker that gives a task up may report that after its successor has started the task.
         if status.state != UNASSIGNED or before is None or before.generation <= status.generation:
             self._statuses[name][task] = status
-        detail = " · ".join(filter(None, (status.worker_id, status.cause)))
+        detail = " · ".join(filter(None, (status.worker_id, status.root_cause)))
         return _Kept(place._replace(connector=name, task=task, what=status.state, detail=detail))
 
     def _offset(self, key: str, value: Any, place: ConnectChange) -> _Kept:

@@ -31,7 +31,7 @@ def test_connectors_with_tasks_topics_and_offsets() -> None:
     assert (src.name, src.is_sink, src.status.state, src.tasks[0].state, src.topics) == ("src", False, "RUNNING", "RUNNING", ("lines",))
     assert src.offsets == (('{"filename": "/data/in.txt"}', '{"position": 4}'),)
     ((task, failure),) = bad.failures
-    assert bad.is_sink and (task, failure.cause) == (0, "java.nio.file.NoSuchFileException: /nonexistent/out.txt")
+    assert bad.is_sink and (task, failure.root_cause) == (0, "java.nio.file.NoSuchFileException: /nonexistent/out.txt")
 
 
 def test_the_history_has_every_kind_of_change_and_no_password() -> None:

@@ -56,7 +56,7 @@ def install(context: WindowContext) -> None:
             CONNECT,
             tr("Connect", "Kafka Connect"),
             lambda: heading(None if context.is_past else watch.state),
-            order=40,
+            order=38,
             buttons=[START_WORKER],
             primary="connect.create",
             corner=corner,

@@ -64,7 +64,7 @@ def of_connector(connector: Connector, state: ConnectState) -> Diagnosis | None:
         number, status = connector.failures[0]
         headline = tr("The connector {name} has failed.") if number < 0 else tr("Task {number} of {name} has failed.")
         actions = (NoticeAction(tr("Restart what has failed"), "connect.restart_failed", link),) * state.can_be_called
-        return Diagnosis(headline.format(name=name, number=number), status.cause[:CAUSE_LENGTH_MAX], actions, Tone.ERROR)
+        return Diagnosis(headline.format(name=name, number=number), status.root_cause[:CAUSE_LENGTH_MAX], actions, Tone.ERROR)
     if state.workers and connector_sign(connector, state).tone is Tone.WARN:
         cause = tr("The other workers take over after scheduled.rebalance.max.delay.ms, by default 5 minutes, unless it comes back.")
         return Diagnosis(tr("A worker of {name} has left the group.").format(name=name), cause)
