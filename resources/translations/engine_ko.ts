@@ -101,11 +101,11 @@
     <name>kafkalab/engine/broker/group_protocols.py</name>
     <message>
       <source>The broker's group.coordinator.rebalance.protocols does not include {protocol}. Add it, and restart the broker.</source>
-      <translation type="unfinished" />
+      <translation>브로커의 group.coordinator.rebalance.protocols에 {protocol} 값이 없습니다. 값을 추가하고 브로커를 다시 시작하세요.</translation>
     </message>
     <message>
       <source>This cluster's folder has {feature}=0. To enable the {protocol} protocol, run: {command}</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터의 폴더는 {feature}=0입니다. {protocol} 프로토콜을 켜려면 다음을 실행하세요: {command}</translation>
     </message>
   </context>
   <context>
@@ -3407,7 +3407,7 @@
     </message>
     <message>
       <source>the topology's topics or the group's settings changed</source>
-      <translation type="unfinished" />
+      <translation>토폴로지의 토픽 또는 그룹 설정이 바뀜</translation>
     </message>
     <message>
       <source>member {member} left</source>
@@ -4495,7 +4495,7 @@
     </message>
     <message>
       <source>{client} cannot join {group_id} with group.protocol={protocol}</source>
-      <translation type="unfinished" />
+      <translation>{client}: group.protocol={protocol} 설정으로 {group_id} 그룹에 참여할 수 없음</translation>
     </message>
     <message>
       <source>a client</source>

@@ -248,7 +248,7 @@
     </message>
     <message>
       <source>streams protocol, {assignor}</source>
-      <translation type="unfinished" />
+      <translation>스트림즈 프로토콜, {assignor}</translation>
     </message>
     <message>
       <source>consumer protocol, {assignor}</source>

@@ -235,7 +235,7 @@
     </message>
     <message>
       <source>streams protocol (KIP-1071)</source>
-      <translation type="unfinished" />
+      <translation>스트림즈 프로토콜(KIP-1071)</translation>
     </message>
     <message>
       <source>consumer protocol (KIP-848)</source>
@@ -3653,7 +3653,7 @@
     </message>
     <message>
       <source>not ready</source>
-      <translation type="unfinished" />
+      <translation>준비 안 됨</translation>
     </message>
     <message>
       <source>assigning</source>
