@@ -30,12 +30,12 @@ def run(line: str) -> str:
 
 @contextmanager
 def terminal(line: str, status: int) -> Iterator[None]:
-    """Runs a command until the end of the block, which is its Ctrl+C."""
+    """Runs a command until the end of the block. Ctrl+C would be ignored where the tests run in the background."""
     with subprocess.Popen(f"exec {line}", shell=True, start_new_session=True) as process:
         try:
             yield
         finally:
-            process.send_signal(signal.SIGINT)
+            process.send_signal(signal.SIGTERM)
     assert process.returncode == status
 
 
@@ -78,7 +78,7 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
         run('echo "plugin.path=libs/connect-file-4.3.1.jar" >> config/connect-standalone.properties')
         run(r"printf 'foo\nbar\n' > test.txt")
         configs = " ".join(f"config/connect-{name}.properties" for name in ("standalone", "file-source", "file-sink"))
-        with terminal(f"bin/connect-standalone.sh --download {configs}", 130):
+        with terminal(f"bin/connect-standalone.sh --download {configs}", 143):
             wait_for_lines("test.sink.txt", ["foo", "bar"])
             records = run(f"{consume} --topic connect-test --max-messages 2").splitlines()
             assert json.loads(records[0]) == {"schema": {"type": "string", "optional": False}, "payload": "foo"}
@@ -88,9 +88,10 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
         run(f"bin/kafka-topics.sh --create {at} --topic streams-plaintext-input")
         run(f"bin/kafka-topics.sh --create {at} --topic streams-wordcount-output --config cleanup.policy=compact")
         demo = "org.apache.kafka.streams.examples.wordcount.WordCountDemo"
-        with terminal(f"bin/kafka-run-class.sh --download {demo} config/streams.properties", 130):
+        with terminal(f"bin/kafka-run-class.sh --download {demo} config/streams.properties", 143):
             run(f"echo hello kafka hello | bin/kafka-console-producer.sh {at} --topic streams-plaintext-input")
-            shown = "--property print.key=true --property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer"
+            longs = "value.deserializer=org.apache.kafka.common.serialization.LongDeserializer"
+            shown = f"--formatter-property print.key=true --formatter-property {longs}"
             assert run(f"{consume} --topic streams-wordcount-output --max-messages 3 {shown}") == "hello\t1\nkafka\t1\nhello\t2\n"
 
 
