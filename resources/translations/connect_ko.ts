@@ -5,177 +5,177 @@
     <name>kafkalab/connect/masking.py</name>
     <message>
       <source>It is not clear which password {mask} stands for. Type the password again.</source>
-      <translation type="unfinished" />
+      <translation>{mask}이(가) 어느 비밀번호를 뜻하는지 알 수 없습니다. 비밀번호를 다시 입력하세요.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/connect/replay.py</name>
     <message>
       <source>number of tasks</source>
-      <translation type="unfinished" />
+      <translation>태스크 수</translation>
     </message>
     <message>
       <source>target state</source>
-      <translation type="unfinished" />
+      <translation>목표 상태</translation>
     </message>
     <message>
       <source>restart requested</source>
-      <translation type="unfinished" />
+      <translation>재시작 요청됨</translation>
     </message>
     <message>
       <source>deleted</source>
       <comment>a connector</comment>
-      <translation type="unfinished" />
+      <translation>삭제됨</translation>
     </message>
     <message>
       <source>created</source>
       <comment>a connector</comment>
-      <translation type="unfinished" />
+      <translation>생성됨</translation>
     </message>
     <message>
       <source>settings changed</source>
-      <translation type="unfinished" />
+      <translation>설정 변경됨</translation>
     </message>
     <message>
       <source>topic used</source>
-      <translation type="unfinished" />
+      <translation>토픽 사용</translation>
     </message>
     <message>
       <source>offset reset</source>
-      <translation type="unfinished" />
+      <translation>오프셋 재설정됨</translation>
     </message>
     <message>
       <source>offset committed</source>
-      <translation type="unfinished" />
+      <translation>오프셋 커밋됨</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/connect/rest.py</name>
     <message>
       <source>{name} has not stopped yet, so its offsets were not reset. Try again.</source>
-      <translation type="unfinished" />
+      <translation>{name}이(가) 아직 중지되지 않아 오프셋을 재설정하지 않았습니다. 다시 시도하세요.</translation>
     </message>
     <message>
       <source>The workers are still rebalancing. Try again when their group is stable.</source>
-      <translation type="unfinished" />
+      <translation>워커들이 아직 리밸런스 중입니다. 그룹이 안정되면 다시 시도하세요.</translation>
     </message>
     <message>
       <source>{url} does not answer as a Connect worker does.</source>
-      <translation type="unfinished" />
+      <translation>{url}의 응답은 커넥트 워커의 응답이 아닙니다.</translation>
     </message>
     <message>
       <source>{url} is not the address of a worker.</source>
-      <translation type="unfinished" />
+      <translation>{url}은(는) 워커의 주소가 아닙니다.</translation>
     </message>
     <message>
       <source>{url} cannot be reached ({reason}). Check the worker's listeners and rest.advertised settings.</source>
-      <translation type="unfinished" />
+      <translation>{url}에 연결할 수 없습니다({reason}). 워커의 listeners와 rest.advertised 설정을 확인하세요.</translation>
     </message>
     <message>
       <source>{url} did not answer. Look at the worker's log.</source>
-      <translation type="unfinished" />
+      <translation>{url}이(가) 응답하지 않았습니다. 워커의 로그를 확인하세요.</translation>
     </message>
     <message>
       <source>The answer of {url} is too large.</source>
-      <translation type="unfinished" />
+      <translation>{url}의 응답이 너무 큽니다.</translation>
     </message>
     <message>
       <source>{url} asks for a login, which KafkaLab cannot give.</source>
-      <translation type="unfinished" />
+      <translation>{url}이(가) 로그인을 요구하지만 KafkaLab은 로그인할 수 없습니다.</translation>
     </message>
     <message>
       <source>{url} answered with HTTP status {status}.</source>
-      <translation type="unfinished" />
+      <translation>{url}이(가) HTTP 상태 {status}(으)로 응답했습니다.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/connect/watcher.py</name>
     <message>
       <source>No worker can be called. The Workers tab says why.</source>
-      <translation type="unfinished" />
+      <translation>호출할 수 있는 워커가 없습니다. 이유는 워커 탭에 있습니다.</translation>
     </message>
     <message>
       <source>{url} is not the address of a worker.</source>
-      <translation type="unfinished" />
+      <translation>{url}은(는) 워커의 주소가 아닙니다.</translation>
     </message>
     <message>
       <source>The worker at {url} belongs to another Kafka cluster.</source>
-      <translation type="unfinished" />
+      <translation>{url}의 워커는 다른 Kafka 클러스터에 속합니다.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/connect/actions.py</name>
     <message>
       <source>New connector…</source>
-      <translation type="unfinished" />
+      <translation>새 커넥터…</translation>
     </message>
     <message>
       <source>Edit connector…</source>
-      <translation type="unfinished" />
+      <translation>커넥터 편집…</translation>
     </message>
     <message>
       <source>The tasks stay, and move no records</source>
-      <translation type="unfinished" />
+      <translation>태스크는 남아 있지만 레코드를 옮기지 않습니다</translation>
     </message>
     <message>
       <source>The tasks end; the settings and offsets stay</source>
-      <translation type="unfinished" />
+      <translation>태스크는 종료되고 설정과 오프셋은 남습니다</translation>
     </message>
     <message>
       <source>Pause connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터 일시 정지</translation>
     </message>
     <message>
       <source>Resume connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터 재개</translation>
     </message>
     <message>
       <source>Stop connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터 중지</translation>
     </message>
     <message>
       <source>Restart connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터 재시작</translation>
     </message>
     <message>
       <source>Reset the connector's offsets…</source>
-      <translation type="unfinished" />
+      <translation>커넥터 오프셋 재설정…</translation>
     </message>
     <message>
       <source>Delete connector…</source>
-      <translation type="unfinished" />
+      <translation>커넥터 삭제…</translation>
     </message>
     <message>
       <source>Select a connector first.</source>
-      <translation type="unfinished" />
+      <translation>먼저 커넥터를 선택하세요.</translation>
     </message>
     <message>
       <source>Not in the connector's present state.</source>
-      <translation type="unfinished" />
+      <translation>커넥터의 현재 상태에서는 할 수 없습니다.</translation>
     </message>
     <message>
       <source>No Connect worker is running.</source>
-      <translation type="unfinished" />
+      <translation>실행 중인 커넥트 워커가 없습니다.</translation>
     </message>
     <message>
       <source>No worker can be called. The Workers tab says why.</source>
-      <translation type="unfinished" />
+      <translation>호출할 수 있는 워커가 없습니다. 이유는 워커 탭에 있습니다.</translation>
     </message>
     <message>
       <source>Asking the worker…</source>
-      <translation type="unfinished" />
+      <translation>워커에 요청하는 중…</translation>
     </message>
     <message>
       <source>{name} forgets its position, and reads its topics again from the start. Its target may get every record twice.</source>
-      <translation type="unfinished" />
+      <translation>{name}이(가) 위치를 잊고 토픽을 처음부터 다시 읽습니다. 대상 시스템이 모든 레코드를 두 번 받을 수 있습니다.</translation>
     </message>
     <message>
       <source>{name} forgets its position, and reads its source again from the start. Its topics may get every record twice.</source>
-      <translation type="unfinished" />
+      <translation>{name}이(가) 위치를 잊고 소스를 처음부터 다시 읽습니다. 토픽에 모든 레코드가 두 번 들어갈 수 있습니다.</translation>
     </message>
     <message>
       <source>It is stopped for this, and then goes on as before.</source>
-      <translation type="unfinished" />
+      <translation>이를 위해 잠시 중지된 뒤 이전 상태로 돌아갑니다.</translation>
     </message>
     <message>
       <source>Reset offsets</source>
@@ -183,11 +183,11 @@
     </message>
     <message>
       <source>{name} and its settings are deleted. Its topics and offsets stay: a new connector of this name goes on from there.</source>
-      <translation type="unfinished" />
+      <translation>{name}과(와) 그 설정이 삭제됩니다. 토픽과 오프셋은 남으므로 같은 이름의 새 커넥터는 그 위치부터 이어 갑니다.</translation>
     </message>
     <message>
       <source>Delete connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터 삭제</translation>
     </message>
   </context>
   <context>
@@ -198,7 +198,7 @@
     </message>
     <message>
       <source>task {number}</source>
-      <translation type="unfinished" />
+      <translation>태스크 {number}</translation>
     </message>
     <message>
       <source>State</source>
@@ -206,7 +206,7 @@
     </message>
     <message>
       <source>Worker</source>
-      <translation type="unfinished" />
+      <translation>워커</translation>
     </message>
     <message>
       <source>Kind</source>
@@ -214,20 +214,20 @@
     </message>
     <message>
       <source>sink</source>
-      <translation type="unfinished" />
+      <translation>싱크</translation>
     </message>
     <message>
       <source>source</source>
       <comment>a connector</comment>
-      <translation type="unfinished" />
+      <translation>소스</translation>
     </message>
     <message>
       <source>Plug-in</source>
-      <translation type="unfinished" />
+      <translation>플러그인</translation>
     </message>
     <message>
       <source>Connectors</source>
-      <translation type="unfinished" />
+      <translation>커넥터</translation>
     </message>
     <message>
       <source>Setting</source>
@@ -255,19 +255,19 @@
     </message>
     <message>
       <source>Topics used</source>
-      <translation type="unfinished" />
+      <translation>사용한 토픽</translation>
     </message>
     <message>
       <source>Kafka Connect copies records between topics and files, databases and other systems. Its workers appear here.</source>
-      <translation type="unfinished" />
+      <translation>Kafka Connect는 토픽과 파일, 데이터베이스 등 다른 시스템 사이에서 레코드를 복사합니다. 워커가 여기에 나타납니다.</translation>
     </message>
     <message>
       <source>The workers have no connector yet.</source>
-      <translation type="unfinished" />
+      <translation>워커에 아직 커넥터가 없습니다.</translation>
     </message>
     <message>
       <source>Waiting for the worker…</source>
-      <translation type="unfinished" />
+      <translation>워커를 기다리는 중…</translation>
     </message>
     <message>
       <source>Edit…</source>
@@ -291,7 +291,7 @@
     </message>
     <message>
       <source>Trace</source>
-      <translation type="unfinished" />
+      <translation>스택 트레이스</translation>
     </message>
     <message>
       <source>Settings</source>
@@ -299,50 +299,50 @@
     </message>
     <message>
       <source>{offset} · lag {lag}</source>
-      <translation type="unfinished" />
+      <translation>{offset} · 랙 {lag}</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/connect/feature.py</name>
     <message>
       <source>Group of workers</source>
-      <translation type="unfinished" />
+      <translation>워커 그룹</translation>
     </message>
     <message>
       <source>Connect</source>
       <comment>Kafka Connect</comment>
-      <translation type="unfinished" />
+      <translation>커넥트</translation>
     </message>
     <message>
       <source>Connectors</source>
-      <translation type="unfinished" />
+      <translation>커넥터</translation>
     </message>
     <message>
       <source>Workers</source>
-      <translation type="unfinished" />
+      <translation>워커</translation>
     </message>
     <message>
       <source>History</source>
-      <translation type="unfinished" />
+      <translation>이력</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/connect/form.py</name>
     <message>
       <source>Asking the worker…</source>
-      <translation type="unfinished" />
+      <translation>워커에 요청하는 중…</translation>
     </message>
     <message>
       <source>New connector</source>
-      <translation type="unfinished" />
+      <translation>새 커넥터</translation>
     </message>
     <message>
       <source>Edit {name}</source>
-      <translation type="unfinished" />
+      <translation>{name} 편집</translation>
     </message>
     <message>
       <source>Create</source>
-      <translation type="unfinished" />
+      <translation>만들기</translation>
     </message>
     <message>
       <source>Save</source>
@@ -350,50 +350,50 @@
     </message>
     <message>
       <source>Plug-in</source>
-      <translation type="unfinished" />
+      <translation>플러그인</translation>
     </message>
     <message>
       <source>Find a setting, or type the name of another one</source>
-      <translation type="unfinished" />
+      <translation>설정을 찾거나 다른 설정의 이름을 입력하세요</translation>
     </message>
     <message>
       <source>Find a setting</source>
-      <translation type="unfinished" />
+      <translation>설정 찾기</translation>
     </message>
     <message>
       <source>Add setting</source>
-      <translation type="unfinished" />
+      <translation>설정 추가</translation>
     </message>
     <message>
       <source>All settings</source>
-      <translation type="unfinished" />
+      <translation>모든 설정</translation>
     </message>
     <message>
       <source>source</source>
       <comment>a connector</comment>
-      <translation type="unfinished" />
+      <translation>소스</translation>
     </message>
     <message>
       <source>sink</source>
-      <translation type="unfinished" />
+      <translation>싱크</translation>
     </message>
     <message>
       <source>The worker has no plug-in for connectors. Add one to its plugin.path, and restart it.</source>
-      <translation type="unfinished" />
+      <translation>워커에 커넥터 플러그인이 없습니다. plugin.path에 추가하고 워커를 재시작하세요.</translation>
     </message>
     <message>
       <source>Choose a name without %, / and \: a worker could not change or delete this connector.</source>
-      <translation type="unfinished" />
+      <translation>%, /, \ 가 없는 이름을 고르세요. 그런 이름의 커넥터는 워커가 변경하거나 삭제할 수 없습니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} settings need your attention.</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>설정 {n}개를 확인해야 합니다.</numerusform>
       </translation>
     </message>
     <message>
       <source>Invalid value.</source>
-      <translation type="unfinished" />
+      <translation>잘못된 값입니다.</translation>
     </message>
   </context>
   <context>
@@ -408,35 +408,35 @@
     </message>
     <message>
       <source>REST API</source>
-      <translation type="unfinished" />
+      <translation>REST API</translation>
     </message>
     <message>
       <source>Runs</source>
-      <translation type="unfinished" />
+      <translation>실행 중인 작업</translation>
     </message>
     <message>
       <source>No Connect worker is running.</source>
-      <translation type="unfinished" />
+      <translation>실행 중인 커넥트 워커가 없습니다.</translation>
     </message>
     <message>
       <source>Workers</source>
-      <translation type="unfinished" />
+      <translation>워커</translation>
     </message>
     <message>
       <source>Call this address</source>
-      <translation type="unfinished" />
+      <translation>이 주소 호출</translation>
     </message>
     <message>
       <source>{name} task {number}</source>
-      <translation type="unfinished" />
+      <translation>{name} 태스크 {number}</translation>
     </message>
     <message>
       <source>on another machine, not called</source>
-      <translation type="unfinished" />
+      <translation>다른 컴퓨터에 있어 호출하지 않음</translation>
     </message>
     <message>
       <source>answers</source>
-      <translation type="unfinished" />
+      <translation>응답함</translation>
     </message>
     <message>
       <source>Time</source>
@@ -444,11 +444,11 @@
     </message>
     <message>
       <source>Connector</source>
-      <translation type="unfinished" />
+      <translation>커넥터</translation>
     </message>
     <message>
       <source>Task</source>
-      <translation type="unfinished" />
+      <translation>태스크</translation>
     </message>
     <message>
       <source>Change</source>
@@ -456,7 +456,7 @@
     </message>
     <message>
       <source>Record</source>
-      <translation type="unfinished" />
+      <translation>레코드</translation>
     </message>
     <message>
       <source>Details</source>
@@ -464,26 +464,26 @@
     </message>
     <message>
       <source>What workers write to their internal topics appears here, once there is a connector and the topics are found.</source>
-      <translation type="unfinished" />
+      <translation>커넥터가 있고 내부 토픽을 찾으면 워커가 내부 토픽에 쓰는 내용이 여기에 나타납니다.</translation>
     </message>
     <message>
       <source>History</source>
-      <translation type="unfinished" />
+      <translation>이력</translation>
     </message>
     <message>
       <source>from {topics}</source>
-      <translation type="unfinished" />
+      <translation>출처: {topics}</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/connect/setting_field.py</name>
     <message>
       <source>default: {value}</source>
-      <translation type="unfinished" />
+      <translation>기본값: {value}</translation>
     </message>
     <message>
       <source>Replace the whole password of {name}.</source>
-      <translation type="unfinished" />
+      <translation>{name}의 비밀번호 전체를 바꾸세요.</translation>
     </message>
   </context>
   <context>
@@ -506,87 +506,87 @@
     </message>
     <message>
       <source>unassigned</source>
-      <translation type="unfinished" />
+      <translation>할당되지 않음</translation>
     </message>
     <message>
       <source>restarting</source>
-      <translation type="unfinished" />
+      <translation>재시작 중</translation>
     </message>
     <message>
       <source>its worker is gone</source>
-      <translation type="unfinished" />
+      <translation>워커가 사라짐</translation>
     </message>
     <message numerus="yes">
       <source>{n} tasks failed</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>태스크 {n}개 실패</numerusform>
       </translation>
     </message>
     <message>
       <source>Kafka Connect</source>
-      <translation type="unfinished" />
+      <translation>Kafka Connect</translation>
     </message>
     <message numerus="yes">
       <source>{n} workers</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>워커 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">
       <source>{n} connectors</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>커넥터 {n}개</numerusform>
       </translation>
     </message>
     <message numerus="yes">
       <source>{n} tasks</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>태스크 {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>The connector {name} has failed.</source>
-      <translation type="unfinished" />
+      <translation>커넥터 {name}이(가) 실패했습니다.</translation>
     </message>
     <message>
       <source>Task {number} of {name} has failed.</source>
-      <translation type="unfinished" />
+      <translation>{name}의 태스크 {number}이(가) 실패했습니다.</translation>
     </message>
     <message>
       <source>Restart what has failed</source>
-      <translation type="unfinished" />
+      <translation>실패한 것만 재시작</translation>
     </message>
     <message>
       <source>The other workers take over after scheduled.rebalance.max.delay.ms, by default 5 minutes, unless it comes back.</source>
-      <translation type="unfinished" />
+      <translation>이 워커가 돌아오지 않으면 scheduled.rebalance.max.delay.ms(기본값 5분) 뒤에 다른 워커가 이어받습니다.</translation>
     </message>
     <message>
       <source>A worker of {name} has left the group.</source>
-      <translation type="unfinished" />
+      <translation>{name}의 워커 하나가 그룹을 떠났습니다.</translation>
     </message>
     <message>
       <source>{group} has no worker, so no connector runs.</source>
-      <translation type="unfinished" />
+      <translation>{group}에 워커가 없어 실행되는 커넥터가 없습니다.</translation>
     </message>
     <message>
       <source>The connectors cannot be read at the moment.</source>
-      <translation type="unfinished" />
+      <translation>지금은 커넥터를 읽을 수 없습니다.</translation>
     </message>
     <message>
       <source>KafkaLab calls it only when you say so. Until then nothing can be changed, and passwords are told by their names only.</source>
-      <translation type="unfinished" />
+      <translation>KafkaLab은 허락할 때만 이 주소를 호출합니다. 그전에는 아무것도 바꿀 수 없고, 비밀번호는 설정 이름으로만 가려냅니다.</translation>
     </message>
     <message>
       <source>Call this address</source>
-      <translation type="unfinished" />
+      <translation>이 주소 호출</translation>
     </message>
     <message>
       <source>The worker at {url} is on another machine.</source>
-      <translation type="unfinished" />
+      <translation>{url}의 워커는 다른 컴퓨터에 있습니다.</translation>
     </message>
     <message>
       <source>No worker answers, so nothing can be changed.</source>
-      <translation type="unfinished" />
+      <translation>응답하는 워커가 없어 아무것도 바꿀 수 없습니다.</translation>
     </message>
   </context>
 </TS>

@@ -1582,8 +1582,8 @@
     </message>
     <message numerus="yes">
       <source>{name} ({n} workers)</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>{name} (워커 {n}개)</numerusform>
       </translation>
     </message>
     <message>
@@ -1701,11 +1701,11 @@
     <name>kafkalab/ui/model/connect.py</name>
     <message>
       <source>{name} (sink)</source>
-      <translation type="unfinished" />
+      <translation>{name} (싱크)</translation>
     </message>
     <message>
       <source>{name} (source)</source>
-      <translation type="unfinished" />
+      <translation>{name} (소스)</translation>
     </message>
   </context>
   <context>
