@@ -99,7 +99,7 @@ class ConnectorsTab(StageView):
     def _pairs(self, first: str, second: str) -> TableModel[tuple[str, str]]:
         columns: list[Column[tuple[str, str]]] = [
             Column(first, lambda row: row[0]),
-            Column(second, lambda row: row[1], mono=True, name=True),
+            Column(second, lambda row: row[1], mono=True, name=True, term=""),
         ]
         return TableModel(columns, lambda row: row, lambda _: None, self)
 
