@@ -234,6 +234,10 @@
       <translation>유형</translation>
     </message>
     <message>
+      <source>streams protocol (KIP-1071)</source>
+      <translation>스트림즈 프로토콜(KIP-1071)</translation>
+    </message>
+    <message>
       <source>consumer protocol (KIP-848)</source>
       <translation>consumer 프로토콜(KIP-848)</translation>
     </message>
@@ -1555,6 +1559,10 @@
       <translation>클라이언트</translation>
     </message>
     <message>
+      <source>writes {topics}</source>
+      <translation>{topics} 쓰기</translation>
+    </message>
+    <message>
       <source>unnamed client</source>
       <translation>이름 없는 클라이언트</translation>
     </message>
@@ -1571,6 +1579,20 @@
       <translation>
         <numerusform>{name} (멤버 {n}개)</numerusform>
       </translation>
+    </message>
+    <message numerus="yes">
+      <source>{name} ({n} workers)</source>
+      <translation>
+        <numerusform>{name} (워커 {n}개)</numerusform>
+      </translation>
+    </message>
+    <message>
+      <source>reads {topics}</source>
+      <translation>{topics} 읽기</translation>
+    </message>
+    <message>
+      <source>lag {lag}</source>
+      <translation>랙 {lag}</translation>
     </message>
     <message>
       <source>producer {id}</source>
@@ -1673,6 +1695,17 @@
     <message>
       <source>{node_id} in epoch {epoch}</source>
       <translation>{node_id} (에포크 {epoch})</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/model/connect.py</name>
+    <message>
+      <source>{name} (sink)</source>
+      <translation>{name} (싱크)</translation>
+    </message>
+    <message>
+      <source>{name} (source)</source>
+      <translation>{name} (소스)</translation>
     </message>
   </context>
   <context>
@@ -3617,6 +3650,10 @@
     <message>
       <source>rebalancing</source>
       <translation>리밸런스 중</translation>
+    </message>
+    <message>
+      <source>not ready</source>
+      <translation>준비 안 됨</translation>
     </message>
     <message>
       <source>assigning</source>

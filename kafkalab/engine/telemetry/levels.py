@@ -13,12 +13,14 @@ from kafkalab.engine.common.time import SampleDelay
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry import zookeeper as zk
 from kafkalab.engine.telemetry.findings import FindingsLevel
+from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey
 from kafkalab.engine.telemetry.ledger import LedgerEntriesKey, LedgerEntriesLevel, LedgerKey, LedgerLevel
 from kafkalab.engine.telemetry.migration import MigrationDriverKey, MigrationDriverLevel, MigrationKey, MigrationLevel
 from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
+from kafkalab.engine.telemetry.streams import StreamsFacts
 
 LEVEL_INTERVAL_MS: Final = 50.0
 SEGMENTS_INTERVAL_MS: Final = 500.0
@@ -185,6 +187,7 @@ LevelKey = (
     | RefusalsKey
     | LedgerKey
     | LedgerEntriesKey
+    | JavaProgramKey
     | MigrationKey
     | MigrationDriverKey
     | zk.EnsembleKey
@@ -417,6 +420,7 @@ class GroupMemberLevel(ByFields):
     assignment: tuple[tuple[str, int], ...]  # (topic, partition); empty if unknown
     epoch: int = -1  # of a member of a consumer group (KIP-848)
     target: tuple[tuple[str, int], ...] | None = None  # what the member shall own; None in classic groups
+    worker_url: str = ""  # the REST address of a Connect worker
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -431,8 +435,9 @@ class GroupLevel(ByFields):
     leader_id: str
     members: tuple[GroupMemberLevel, ...]
     coordinator_epoch: int = -1  # leader epoch of the group's partition of __consumer_offsets; the later of two coordinators counts
-    group_type: str = "classic"  # or "consumer" (KIP-848), whose group epoch is in ``generation``
+    group_type: str = "classic"  # or "consumer" (KIP-848) or "streams" (KIP-1071), whose group epoch is in ``generation``
     assignment_epoch: int = -1  # the group epoch of the target assignment; -1 in classic groups
+    streams: StreamsFacts | None = None  # of a Streams application
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -534,6 +539,7 @@ Level = (
     | RefusalsLevel
     | LedgerLevel
     | LedgerEntriesLevel
+    | JavaProgram
     | MigrationLevel
     | MigrationDriverLevel
     | zk.EnsembleLevel

@@ -1,0 +1,157 @@
+<?xml version="1.0" encoding="utf-8"?>
+<!DOCTYPE TS>
+<TS version="2.1" language="ko" sourcelanguage="en">
+  <context>
+    <name>kafkalab/ui/features/java/feature.py</name>
+    <message>
+      <source>Start a Connect worker</source>
+      <translation>Connect 워커 시작</translation>
+    </message>
+    <message>
+      <source>Start a word count</source>
+      <translation>단어 세기 시작</translation>
+    </message>
+    <message>
+      <source>Java programs</source>
+      <translation>Java 프로그램</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/java/jars_dialog.py</name>
+    <message>
+      <source>Looking for Java</source>
+      <translation>Java 찾는 중</translation>
+    </message>
+    <message>
+      <source>They are fetched once from {server}, checked against known checksums, and kept in {folder}.</source>
+      <translation>{server}에서 한 번 받아 알려진 체크섬과 대조한 뒤 {folder}에 보관합니다.</translation>
+    </message>
+    <message>
+      <source>Download {size} MB</source>
+      <translation>{size} MB 다운로드</translation>
+    </message>
+    <message>
+      <source>Apache Kafka's jars</source>
+      <translation>Apache Kafka의 jar</translation>
+    </message>
+    <message>
+      <source>Kafka Connect is a Java program, and KafkaLab runs Apache's own. That needs {size} MB of jars.</source>
+      <translation>Kafka Connect는 Java 프로그램이며 KafkaLab은 Apache의 것을 그대로 실행합니다. jar {size} MB가 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Kafka's word count is a Java program, and KafkaLab runs Apache's own. That needs {size} MB of jars.</source>
+      <translation>Kafka의 단어 세기는 Java 프로그램이며 KafkaLab은 Apache의 것을 그대로 실행합니다. jar {size} MB가 필요합니다.</translation>
+    </message>
+    <message>
+      <source>Use a Kafka folder…</source>
+      <translation>Kafka 폴더 사용…</translation>
+    </message>
+    <message>
+      <source>Fetching jars</source>
+      <translation>jar 받는 중</translation>
+    </message>
+    <message>
+      <source>{done} of {size} MB</source>
+      <translation>{size} MB 중 {done} MB</translation>
+    </message>
+    <message>
+      <source>The folder into which Apache Kafka was unpacked</source>
+      <translation>Apache Kafka의 압축을 푼 폴더</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/java/view.py</name>
+    <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
+      <source>running</source>
+      <translation>실행 중</translation>
+    </message>
+    <message>
+      <source>stopping</source>
+      <translation>중지 중</translation>
+    </message>
+    <message>
+      <source>stopped</source>
+      <translation>중지됨</translation>
+    </message>
+    <message>
+      <source>killed</source>
+      <translation>강제 종료됨</translation>
+    </message>
+    <message>
+      <source>failed</source>
+      <translation>실패</translation>
+    </message>
+    <message>
+      <source>Name</source>
+      <translation>이름</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Group</source>
+      <translation>그룹</translation>
+    </message>
+    <message>
+      <source>REST address</source>
+      <translation>REST 주소</translation>
+    </message>
+    <message>
+      <source>Process</source>
+      <translation>프로세스</translation>
+    </message>
+    <message>
+      <source>Java programs</source>
+      <translation>Java 프로그램</translation>
+    </message>
+    <message>
+      <source>Kill</source>
+      <translation>강제 종료</translation>
+    </message>
+    <message>
+      <source>Stop</source>
+      <translation>중지</translation>
+    </message>
+    <message>
+      <source>Restart</source>
+      <translation>재시작</translation>
+    </message>
+    <message>
+      <source>Remove</source>
+      <translation>제거</translation>
+    </message>
+    <message>
+      <source>Plug-in folder</source>
+      <translation>플러그인 폴더</translation>
+    </message>
+    <message>
+      <source>File folder</source>
+      <translation>파일 폴더</translation>
+    </message>
+    <message>
+      <source>Put each plug-in into a subfolder, and restart the worker</source>
+      <translation>플러그인마다 하위 폴더에 넣고 워커를 재시작하세요</translation>
+    </message>
+    <message>
+      <source>File connectors look here for files that are named without a folder</source>
+      <translation>파일 커넥터는 폴더 없이 지정한 파일을 여기서 찾습니다</translation>
+    </message>
+    <message>
+      <source>Filter the log</source>
+      <translation>로그 필터</translation>
+    </message>
+    <message>
+      <source>The program's log</source>
+      <translation>프로그램의 로그</translation>
+    </message>
+    <message>
+      <source>Only the running cluster has the log.</source>
+      <translation>로그는 실행 중인 클러스터에만 있습니다.</translation>
+    </message>
+  </context>
+</TS>
