@@ -34,6 +34,7 @@ from kafkalab.engine.telemetry.levels import (
 )
 from kafkalab.engine.telemetry.migration import MigrationDriverKey
 from kafkalab.engine.telemetry.outlines import OutlineKey
+from kafkalab.engine.telemetry.share import InFlightKey
 from kafkalab.engine.telemetry.zookeeper import EnsembleKey, EnsembleLevel, OfZooKeeperNode, ZkBrokerKey, ZkBrokerLevel
 
 
@@ -344,4 +345,4 @@ def _groups(levels: Mapping[LevelKey, Level]) -> dict[str, GroupSnapshot]:
 def keys_of_node(node_id: int, keys: Iterable[LevelKey]) -> list[LevelKey]:
     """The levels that a node reports of itself, which are removed when it ends."""
     own = NodeKey | QuorumKey | ReplicaKey | SegmentsKey | OlderSegmentsKey | OutlineKey | ConnectionKey | LogsKey | HeldKey
-    return [key for key in keys if isinstance(key, (own, OfZooKeeperNode, MigrationDriverKey)) and key.node_id == node_id]
+    return [key for key in keys if isinstance(key, (own, InFlightKey, OfZooKeeperNode, MigrationDriverKey)) and key.node_id == node_id]

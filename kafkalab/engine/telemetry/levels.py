@@ -20,6 +20,7 @@ from kafkalab.engine.telemetry.outlines import OutlineKey, OutlineLevel
 from kafkalab.engine.telemetry.refusals import Refusal
 from kafkalab.engine.telemetry.requests import GivenError
 from kafkalab.engine.telemetry.rules import HeldRequest, RulesLevel
+from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 from kafkalab.engine.telemetry.streams import StreamsFacts
 
 LEVEL_INTERVAL_MS: Final = 50.0
@@ -176,6 +177,7 @@ LevelKey = (
     | ClosedConnectionKey
     | GroupKey
     | GroupOffsetKey
+    | InFlightKey
     | TransactionKey
     | BrokerKey
     | LogsKey
@@ -528,6 +530,7 @@ Level = (
     | ClosedConnectionLevel
     | GroupLevel
     | GroupOffsetLevel
+    | InFlightLevel
     | TransactionLevel
     | BrokerLevel
     | LogsLevel

@@ -1,0 +1,80 @@
+"""What the leader of a partition knows of a share group's records in flight (KIP-932)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final, Literal, NamedTuple
+
+from kafkalab.engine.common.values import ByFields
+
+RANGES_TOLD_MAX: Final = 256
+"""The most ranges that are reported of one share-partition; those with the lowest offsets, which hold the others back."""
+SETBACKS_TOLD_MAX: Final = 16
+
+DeliveryStateName = Literal["available", "acquired", "acknowledged", "archiving", "archived"]
+SetbackCause = Literal["released", "rejected", "expired", "closed"]
+"""``expired``: the lock ran out. ``closed``: the holder's share session ended."""
+
+
+class InFlightKey(NamedTuple):
+    """A former leader that is cut off may still report; the level with the highest leader epoch counts."""
+
+    node_id: int
+    group_id: str
+    topic: str
+    partition: int
+    kind: str = "in flight"
+
+
+class RangeInFlight(NamedTuple):
+    """Consecutive offsets with the same state, holder and delivery count."""
+
+    first_offset: int
+    last_offset: int
+    state: DeliveryStateName
+    delivery_count: int
+    member_id: str = ""  # of the holder, while the records are acquired
+    client_id: str = ""
+    lock_ends_ms: int = -1  # on the leader's wall clock
+
+
+class Setback(NamedTuple):
+    """A delivery that did not end with an acceptance."""
+
+    at_ms: int
+    first_offset: int
+    last_offset: int
+    cause: SetbackCause
+    delivery_count: int
+    client_id: str
+    is_final: bool  # the records were rejected or have reached the delivery limit, and are not delivered again
+
+
+class DeliveryCounts(NamedTuple):
+    """Numbers of offsets since the leader loaded the share-partition."""
+
+    acquired: int = 0
+    accepted: int = 0
+    released: int = 0
+    rejected: int = 0
+    expired: int = 0
+    late: int = 0  # acknowledged by a member that did not hold them, usually because their lock had run out
+    exhausted: int = 0  # archived at the delivery limit
+    dead_lettered: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class InFlightLevel(ByFields):
+    """A share group's progress in a partition. It exists from the group's first fetch in a leader epoch."""
+
+    leader_epoch: int
+    start_offset: int  # all records before it are done
+    end_offset: int  # no record from here on was delivered
+    lock_duration_ms: int
+    delivery_limit: int
+    ranges: tuple[RangeInFlight, ...] = ()  # by offset; offsets between them were never delivered
+    omitted: int = 0  # ranges beyond RANGES_TOLD_MAX
+    counts: DeliveryCounts = DeliveryCounts()  # noqa: RUF009
+    setbacks: tuple[Setback, ...] = ()  # the last ones, the newest last
+    dead_letter_topic: str = ""
+    dead_letter_error: str = ""  # why the last copy to that topic has failed
