@@ -73,12 +73,11 @@ def plan_takeover(image: MetadataImage, elections: PartitionElections, live: Liv
 
 
 def _remaining_isr(partition: PartitionRegistration, left: Collection[int], live: LiveBrokers) -> tuple[int, ...]:
-    """If all members have left, the last leader is the one that is most likely to have every record."""
+    """If all members have left, Kafka's choice stays: one that is back; first the last leader, then in the order of assignment."""
     if stayed := tuple(member for member in partition.isr if member not in left):
         return stayed
-    if partition.leader != NO_LEADER:
-        return (partition.leader,)
-    return tuple(member for member in partition.isr if member in live) or partition.isr
+    members = [replica for replica in (partition.leader, *partition.replicas) if replica in partition.isr]
+    return tuple([member for member in members if member in live] or members)[:1]
 
 
 def follow(controller: QuorumController, live: LiveBrokers) -> None:

@@ -141,13 +141,22 @@ def test_a_broker_that_has_restarted_unnoticed_leaves_the_isr(cluster: Candidate
     assert states(cluster) == [(1, 1, (1, 2)), (2, 1, (2, 1)), (3, 2 if has_controller else 1, (3,))]
 
 
-def test_when_all_brokers_were_down_a_partition_waits_for_its_last_leader(cluster: Candidates) -> None:
+def test_when_all_brokers_were_down_the_first_member_that_is_back_leads(cluster: Candidates) -> None:
     for broker_id in (1, 2, 3):
         cluster.kill(broker_id)
     cluster.let_sessions_expire()
     cluster.start(2)
     cluster.settle()
-    assert states(cluster) == [(-1, 1, (1,)), (2, 1, (2,)), (-1, 1, (3,))]
+    assert states(cluster) == [(2, 1, (2,)), (2, 1, (2,)), (-1, 1, (3,))]
+
+
+def test_of_members_that_have_all_registered_again_the_last_leader_stays(cluster: Candidates) -> None:
+    again = [ZkRequest(OpCode.DELETE, paths.CONTROLLER)]
+    for path in map(paths.broker, (1, 2, 3)):
+        again += [ZkRequest(OpCode.DELETE, path), ZkRequest(OpCode.CREATE, path, cluster.tree.data(path))]
+    cluster.shell.multi(again)
+    cluster.settle()
+    assert states(cluster) == [(1, 1, (1,)), (2, 1, (2,)), (3, 1, (3,))]
 
 
 def test_a_controlled_shutdown_moves_leaders_first(cluster: Candidates) -> None:
