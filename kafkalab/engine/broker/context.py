@@ -47,6 +47,8 @@ class ConnectionStats:
     member_id: str = ""
     reads: Sequence[FetchItem] = ()
     """The partitions of the last fetch."""
+    changelog_reads: tuple[tuple[str, int, int, int], ...] = ()
+    """Of a Streams application's restore consumer; see ``ConnectionLevel``."""
     writes: dict[str, None] = field(default_factory=dict)
     """The topics to which the client has written, in the order of the first write."""
     pushed: PushedMetrics | None = None

@@ -174,4 +174,5 @@ class LevelSampler:
             security=", ".join(filter(None, (info.security_protocol.name, info.sasl_mechanism))),
             quotas=stats.quotas(),
             throttled=stats.throttled,
+            changelog_reads=stats.changelog_reads,
         )

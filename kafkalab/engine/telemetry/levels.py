@@ -403,6 +403,7 @@ class ConnectionLevel(ByFields):
     security: str = ""  # the protocol, and the mechanism of the login: "SASL_SSL, SCRAM-SHA-256"
     quotas: tuple[AppliedQuota, ...] = ()
     throttled: ConnectionThrottle = NEVER_THROTTLED
+    changelog_reads: tuple[tuple[str, int, int, int], ...] = ()  # a restore consumer's last fetch: topic, partition, offset, high watermark
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -1,0 +1,66 @@
+"""Which stores of a Streams application are being restored, with either group protocol.
+
+Each stream thread has a restore consumer, whose fetches show how far it has read a changelog. That needs nothing from the client,
+and is more recent than the task offsets in heartbeats.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Final, NamedTuple
+
+from kafkalab.engine.telemetry.levels import ConnectionLevel, GroupLevel
+from kafkalab.engine.telemetry.streams import InstanceTasks, StreamsFacts, TaskName
+
+RESTORE_CONSUMER: Final = "-restore-consumer"
+"""The end of its client id."""
+CHANGELOG: Final = "-changelog"
+
+
+class StoreRestore(NamedTuple):
+    """A partition of a changelog that an active task must read to its end before it processes records."""
+
+    member_id: str
+    task: TaskName
+    topic: str
+    partition: int
+    offset: int  # of the last fetch
+    end_offset: int
+
+
+def thread_of(client_id: str) -> str:
+    """What the client ids of a stream thread's two consumers have in common."""
+    return client_id.removesuffix(RESTORE_CONSUMER).removesuffix("-consumer").replace("-StateUpdater-", "-StreamThread-")
+
+
+def restores(
+    group: GroupLevel, connections: Iterable[ConnectionLevel], high_watermark: Callable[[str, int], int | None]
+) -> list[StoreRestore]:
+    """The restores of a group's active tasks, in order.
+
+    :param high_watermark: of a topic's partition; None if it is not known.
+    """
+    if group.streams is None:
+        return []
+    threads = {member.member_id: thread_of(member.client_id) for member in group.members}
+    members = {threads.get(member.member_id): member for member in group.streams.members}
+    furthest: dict[tuple[str, int], StoreRestore] = {}
+    for connection in connections:
+        if connection.changelog_reads and (member := members.get(thread_of(connection.client_id))):
+            for topic, partition, offset, end_offset in connection.changelog_reads:
+                task = _active_task(group.streams, member, topic, partition)
+                # The last fetch stays when a restore is over. Only a running task writes its changelog.
+                if task is not None and (high_watermark(topic, partition) or 0) <= end_offset:
+                    restore = StoreRestore(member.member_id, task, topic, partition, offset, end_offset)
+                    # After a change of the leader, the connection to the former one has an older fetch.
+                    furthest[topic, partition] = max(restore, furthest.get((topic, partition), restore))
+    return sorted(one for one in furthest.values() if one.offset < one.end_offset)
+
+
+def _active_task(facts: StreamsFacts, member: InstanceTasks, changelog: str, partition: int) -> TaskName | None:
+    """With the classic protocol, a changelog's subtopology may be unknown. Then any task with its partition may be the one."""
+    parts = {part.subtopology_id for part in facts.subtopologies if changelog in part.changelogs}
+    active, standby = (
+        [task for task in tasks if task[1] == partition and (not parts or task[0] in parts)] for tasks in (member.active, member.standby)
+    )
+    return active[-1] if active and not standby else None
