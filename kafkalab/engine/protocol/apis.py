@@ -121,10 +121,18 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.ASSIGN_REPLICAS_TO_DIRS: (0, 0, 0, _C, False),
     ApiKey.LIST_CONFIG_RESOURCES: (0, 1, 0, _B, False),
     ApiKey.DESCRIBE_TOPIC_PARTITIONS: (0, 0, 0, _B, False),
+    ApiKey.SHARE_GROUP_HEARTBEAT: (1, 1, 0, _NOT_SERVED, False),
     ApiKey.SHARE_GROUP_DESCRIBE: (1, 1, 0, _NOT_SERVED, False),
+    ApiKey.SHARE_FETCH: (1, 2, 0, _NOT_SERVED, False),
+    ApiKey.SHARE_ACKNOWLEDGE: (1, 2, 0, _NOT_SERVED, False),
     ApiKey.ADD_RAFT_VOTER: (0, 1, 0, _BC, True),
     ApiKey.REMOVE_RAFT_VOTER: (0, 0, 0, _BC, True),
     ApiKey.UPDATE_RAFT_VOTER: (0, 0, 0, _C, False),
+    ApiKey.INITIALIZE_SHARE_GROUP_STATE: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.READ_SHARE_GROUP_STATE: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.WRITE_SHARE_GROUP_STATE: (0, 1, 0, _NOT_SERVED, False),
+    ApiKey.DELETE_SHARE_GROUP_STATE: (0, 0, 0, _NOT_SERVED, False),
+    ApiKey.READ_SHARE_GROUP_STATE_SUMMARY: (0, 1, 0, _NOT_SERVED, False),
     ApiKey.STREAMS_GROUP_HEARTBEAT: (0, 1, 0, _B, False),
     ApiKey.STREAMS_GROUP_DESCRIBE: (0, 1, 0, _B, False),
     ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: (0, 1, 0, _NOT_SERVED, False),
@@ -166,6 +174,7 @@ _ONLY_WITH_KRAFT: Final = frozenset(
         ApiKey.STREAMS_GROUP_HEARTBEAT,
         ApiKey.STREAMS_GROUP_DESCRIBE,
         ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+        *(key for key in _TABLE if "SHARE" in key.name),
     }
 )
 

@@ -86,10 +86,18 @@ class ApiKey(int):
     ASSIGN_REPLICAS_TO_DIRS: Api[AssignReplicasToDirsRequest.Body, AssignReplicasToDirsResponse]
     LIST_CONFIG_RESOURCES: Api[ListConfigResourcesRequest.Body, ListConfigResourcesResponse]
     DESCRIBE_TOPIC_PARTITIONS: Api[DescribeTopicPartitionsRequest.Body, DescribeTopicPartitionsResponse]
+    SHARE_GROUP_HEARTBEAT: Api[ShareGroupHeartbeatRequest.Body, ShareGroupHeartbeatResponse]
     SHARE_GROUP_DESCRIBE: Api[ShareGroupDescribeRequest.Body, ShareGroupDescribeResponse]
+    SHARE_FETCH: Api[ShareFetchRequest.Body, ShareFetchResponse]
+    SHARE_ACKNOWLEDGE: Api[ShareAcknowledgeRequest.Body, ShareAcknowledgeResponse]
     ADD_RAFT_VOTER: Api[AddRaftVoterRequest.Body, AddRaftVoterResponse]
     REMOVE_RAFT_VOTER: Api[RemoveRaftVoterRequest.Body, RemoveRaftVoterResponse]
     UPDATE_RAFT_VOTER: Api[UpdateRaftVoterRequest.Body, UpdateRaftVoterResponse]
+    INITIALIZE_SHARE_GROUP_STATE: Api[InitializeShareGroupStateRequest.Body, InitializeShareGroupStateResponse]
+    READ_SHARE_GROUP_STATE: Api[ReadShareGroupStateRequest.Body, ReadShareGroupStateResponse]
+    WRITE_SHARE_GROUP_STATE: Api[WriteShareGroupStateRequest.Body, WriteShareGroupStateResponse]
+    DELETE_SHARE_GROUP_STATE: Api[DeleteShareGroupStateRequest.Body, DeleteShareGroupStateResponse]
+    READ_SHARE_GROUP_STATE_SUMMARY: Api[ReadShareGroupStateSummaryRequest.Body, ReadShareGroupStateSummaryResponse]
     STREAMS_GROUP_HEARTBEAT: Api[StreamsGroupHeartbeatRequest.Body, StreamsGroupHeartbeatResponse]
     STREAMS_GROUP_DESCRIBE: Api[StreamsGroupDescribeRequest.Body, StreamsGroupDescribeResponse]
     DESCRIBE_SHARE_GROUP_OFFSETS: Api[DescribeShareGroupOffsetsRequest.Body, DescribeShareGroupOffsetsResponse]
@@ -1525,6 +1533,22 @@ class DescribeTopicPartitionsResponse:
     class NextCursor:
         topic_name: str; partition_index: int
         class Body(TypedDict, total=False): topic_name: str; partition_index: int
+class ShareGroupHeartbeatRequest:
+    group_id: str; member_id: str; member_epoch: int; rack_id: str | None; subscribed_topic_names: tuple[str, ...] | None
+    class Body(TypedDict, total=False):
+        group_id: str; member_id: str; member_epoch: int; rack_id: str | None; subscribed_topic_names: Sequence[str] | None
+class ShareGroupHeartbeatResponse:
+    throttle_time: int; error_code: int; error_message: str | None; member_id: str | None; member_epoch: int; heartbeat_interval: int
+    assignment: ShareGroupHeartbeatResponse.Assignment | None
+    class Body(TypedDict, total=False):
+        throttle_time: int; error_code: int; error_message: str | None; member_id: str | None; member_epoch: int; heartbeat_interval: int
+        assignment: ShareGroupHeartbeatResponse.Assignment.Body | None
+    class Assignment:
+        topic_partitions: tuple[ShareGroupHeartbeatResponse.TopicPartition, ...]
+        class Body(TypedDict, total=False): topic_partitions: Sequence[ShareGroupHeartbeatResponse.TopicPartition.Body]
+    class TopicPartition:
+        topic_id: UUID | None; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[int]
 class ShareGroupDescribeRequest:
     group_ids: tuple[str, ...]; include_authorized_operations: bool
     class Body(TypedDict, total=False): group_ids: Sequence[str]; include_authorized_operations: bool
@@ -1549,6 +1573,88 @@ class ShareGroupDescribeResponse:
     class TopicPartition:
         topic_id: UUID | None; topic_name: str; partitions: tuple[int, ...]
         class Body(TypedDict, total=False): topic_id: UUID | None; topic_name: str; partitions: Sequence[int]
+class ShareFetchRequest:
+    group_id: str | None; member_id: str | None; share_session_epoch: int; max_wait: int; min_bytes: int; max_bytes: int; max_records: int
+    batch_size: int; share_acquire_mode: int; is_renew_ack: bool; topics: tuple[ShareFetchRequest.Topic, ...]
+    forgotten_topics_data: tuple[ShareFetchRequest.ForgottenTopicsData, ...]
+    class Body(TypedDict, total=False):
+        group_id: str | None; member_id: str | None; share_session_epoch: int; max_wait: int; min_bytes: int; max_bytes: int
+        max_records: int; batch_size: int; share_acquire_mode: int; is_renew_ack: bool; topics: Sequence[ShareFetchRequest.Topic.Body]
+        forgotten_topics_data: Sequence[ShareFetchRequest.ForgottenTopicsData.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[ShareFetchRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ShareFetchRequest.Partition.Body]
+    class Partition:
+        partition_index: int; acknowledgement_batches: tuple[ShareFetchRequest.AcknowledgementBatche, ...]
+        class Body(TypedDict, total=False):
+            partition_index: int; acknowledgement_batches: Sequence[ShareFetchRequest.AcknowledgementBatche.Body]
+    class AcknowledgementBatche:
+        first_offset: int; last_offset: int; acknowledge_types: tuple[int, ...]
+        class Body(TypedDict, total=False): first_offset: int; last_offset: int; acknowledge_types: Sequence[int]
+    class ForgottenTopicsData:
+        topic_id: UUID | None; partitions: tuple[int, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[int]
+class ShareFetchResponse:
+    throttle_time: int; error_code: int; error_message: str | None; acquisition_lock_timeout: int
+    responses: tuple[ShareFetchResponse.Response, ...]; node_endpoints: tuple[ShareFetchResponse.NodeEndpoint, ...]
+    class Body(TypedDict, total=False):
+        throttle_time: int; error_code: int; error_message: str | None; acquisition_lock_timeout: int
+        responses: Sequence[ShareFetchResponse.Response.Body]; node_endpoints: Sequence[ShareFetchResponse.NodeEndpoint.Body]
+    class Response:
+        topic_id: UUID | None; partitions: tuple[ShareFetchResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ShareFetchResponse.Partition.Body]
+    class Partition:
+        partition_index: int; error_code: int; error_message: str | None; acknowledge_error_code: int; acknowledge_error_message: str | None
+        current_leader: ShareFetchResponse.CurrentLeader; records: bytes | None
+        acquired_records: tuple[ShareFetchResponse.AcquiredRecord, ...]
+        class Body(TypedDict, total=False):
+            partition_index: int; error_code: int; error_message: str | None; acknowledge_error_code: int
+            acknowledge_error_message: str | None; current_leader: ShareFetchResponse.CurrentLeader.Body; records: _Records | None
+            acquired_records: Sequence[ShareFetchResponse.AcquiredRecord.Body]
+    class CurrentLeader:
+        leader_id: int; leader_epoch: int
+        class Body(TypedDict, total=False): leader_id: int; leader_epoch: int
+    class AcquiredRecord:
+        first_offset: int; last_offset: int; delivery_count: int
+        class Body(TypedDict, total=False): first_offset: int; last_offset: int; delivery_count: int
+    class NodeEndpoint:
+        node_id: int; host: str; port: int; rack: str | None
+        class Body(TypedDict, total=False): node_id: int; host: str; port: int; rack: str | None
+class ShareAcknowledgeRequest:
+    group_id: str | None; member_id: str | None; share_session_epoch: int; is_renew_ack: bool
+    topics: tuple[ShareAcknowledgeRequest.Topic, ...]
+    class Body(TypedDict, total=False):
+        group_id: str | None; member_id: str | None; share_session_epoch: int; is_renew_ack: bool
+        topics: Sequence[ShareAcknowledgeRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[ShareAcknowledgeRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ShareAcknowledgeRequest.Partition.Body]
+    class Partition:
+        partition_index: int; acknowledgement_batches: tuple[ShareAcknowledgeRequest.AcknowledgementBatche, ...]
+        class Body(TypedDict, total=False):
+            partition_index: int; acknowledgement_batches: Sequence[ShareAcknowledgeRequest.AcknowledgementBatche.Body]
+    class AcknowledgementBatche:
+        first_offset: int; last_offset: int; acknowledge_types: tuple[int, ...]
+        class Body(TypedDict, total=False): first_offset: int; last_offset: int; acknowledge_types: Sequence[int]
+class ShareAcknowledgeResponse:
+    throttle_time: int; error_code: int; error_message: str | None; acquisition_lock_timeout: int
+    responses: tuple[ShareAcknowledgeResponse.Response, ...]; node_endpoints: tuple[ShareAcknowledgeResponse.NodeEndpoint, ...]
+    class Body(TypedDict, total=False):
+        throttle_time: int; error_code: int; error_message: str | None; acquisition_lock_timeout: int
+        responses: Sequence[ShareAcknowledgeResponse.Response.Body]; node_endpoints: Sequence[ShareAcknowledgeResponse.NodeEndpoint.Body]
+    class Response:
+        topic_id: UUID | None; partitions: tuple[ShareAcknowledgeResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ShareAcknowledgeResponse.Partition.Body]
+    class Partition:
+        partition_index: int; error_code: int; error_message: str | None; current_leader: ShareAcknowledgeResponse.CurrentLeader
+        class Body(TypedDict, total=False):
+            partition_index: int; error_code: int; error_message: str | None; current_leader: ShareAcknowledgeResponse.CurrentLeader.Body
+    class CurrentLeader:
+        leader_id: int; leader_epoch: int
+        class Body(TypedDict, total=False): leader_id: int; leader_epoch: int
+    class NodeEndpoint:
+        node_id: int; host: str; port: int; rack: str | None
+        class Body(TypedDict, total=False): node_id: int; host: str; port: int; rack: str | None
 class AddRaftVoterRequest:
     cluster_id: str | None; timeout: int; voter_id: int; voter_directory_id: UUID | None
     listeners: tuple[AddRaftVoterRequest.Listener, ...]; ack_when_committed: bool
@@ -1585,6 +1691,111 @@ class UpdateRaftVoterResponse:
     class CurrentLeader:
         leader_id: int; leader_epoch: int; host: str; port: int
         class Body(TypedDict, total=False): leader_id: int; leader_epoch: int; host: str; port: int
+class InitializeShareGroupStateRequest:
+    group_id: str; topics: tuple[InitializeShareGroupStateRequest.Topic, ...]
+    class Body(TypedDict, total=False): group_id: str; topics: Sequence[InitializeShareGroupStateRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[InitializeShareGroupStateRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[InitializeShareGroupStateRequest.Partition.Body]
+    class Partition:
+        partition: int; state_epoch: int; start_offset: int
+        class Body(TypedDict, total=False): partition: int; state_epoch: int; start_offset: int
+class InitializeShareGroupStateResponse:
+    results: tuple[InitializeShareGroupStateResponse.Result, ...]
+    class Body(TypedDict, total=False): results: Sequence[InitializeShareGroupStateResponse.Result.Body]
+    class Result:
+        topic_id: UUID | None; partitions: tuple[InitializeShareGroupStateResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[InitializeShareGroupStateResponse.Partition.Body]
+    class Partition:
+        partition: int; error_code: int; error_message: str | None
+        class Body(TypedDict, total=False): partition: int; error_code: int; error_message: str | None
+class ReadShareGroupStateRequest:
+    group_id: str; topics: tuple[ReadShareGroupStateRequest.Topic, ...]
+    class Body(TypedDict, total=False): group_id: str; topics: Sequence[ReadShareGroupStateRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[ReadShareGroupStateRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ReadShareGroupStateRequest.Partition.Body]
+    class Partition:
+        partition: int; leader_epoch: int
+        class Body(TypedDict, total=False): partition: int; leader_epoch: int
+class ReadShareGroupStateResponse:
+    results: tuple[ReadShareGroupStateResponse.Result, ...]
+    class Body(TypedDict, total=False): results: Sequence[ReadShareGroupStateResponse.Result.Body]
+    class Result:
+        topic_id: UUID | None; partitions: tuple[ReadShareGroupStateResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ReadShareGroupStateResponse.Partition.Body]
+    class Partition:
+        partition: int; error_code: int; error_message: str | None; state_epoch: int; start_offset: int
+        state_batches: tuple[ReadShareGroupStateResponse.StateBatche, ...]
+        class Body(TypedDict, total=False):
+            partition: int; error_code: int; error_message: str | None; state_epoch: int; start_offset: int
+            state_batches: Sequence[ReadShareGroupStateResponse.StateBatche.Body]
+    class StateBatche:
+        first_offset: int; last_offset: int; delivery_state: int; delivery_count: int
+        class Body(TypedDict, total=False): first_offset: int; last_offset: int; delivery_state: int; delivery_count: int
+class WriteShareGroupStateRequest:
+    group_id: str; topics: tuple[WriteShareGroupStateRequest.Topic, ...]
+    class Body(TypedDict, total=False): group_id: str; topics: Sequence[WriteShareGroupStateRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[WriteShareGroupStateRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[WriteShareGroupStateRequest.Partition.Body]
+    class Partition:
+        partition: int; state_epoch: int; leader_epoch: int; start_offset: int; delivery_complete_count: int
+        state_batches: tuple[WriteShareGroupStateRequest.StateBatche, ...]
+        class Body(TypedDict, total=False):
+            partition: int; state_epoch: int; leader_epoch: int; start_offset: int; delivery_complete_count: int
+            state_batches: Sequence[WriteShareGroupStateRequest.StateBatche.Body]
+    class StateBatche:
+        first_offset: int; last_offset: int; delivery_state: int; delivery_count: int
+        class Body(TypedDict, total=False): first_offset: int; last_offset: int; delivery_state: int; delivery_count: int
+class WriteShareGroupStateResponse:
+    results: tuple[WriteShareGroupStateResponse.Result, ...]
+    class Body(TypedDict, total=False): results: Sequence[WriteShareGroupStateResponse.Result.Body]
+    class Result:
+        topic_id: UUID | None; partitions: tuple[WriteShareGroupStateResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[WriteShareGroupStateResponse.Partition.Body]
+    class Partition:
+        partition: int; error_code: int; error_message: str | None
+        class Body(TypedDict, total=False): partition: int; error_code: int; error_message: str | None
+class DeleteShareGroupStateRequest:
+    group_id: str; topics: tuple[DeleteShareGroupStateRequest.Topic, ...]
+    class Body(TypedDict, total=False): group_id: str; topics: Sequence[DeleteShareGroupStateRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[DeleteShareGroupStateRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[DeleteShareGroupStateRequest.Partition.Body]
+    class Partition:
+        partition: int
+        class Body(TypedDict, total=False): partition: int
+class DeleteShareGroupStateResponse:
+    results: tuple[DeleteShareGroupStateResponse.Result, ...]
+    class Body(TypedDict, total=False): results: Sequence[DeleteShareGroupStateResponse.Result.Body]
+    class Result:
+        topic_id: UUID | None; partitions: tuple[DeleteShareGroupStateResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[DeleteShareGroupStateResponse.Partition.Body]
+    class Partition:
+        partition: int; error_code: int; error_message: str | None
+        class Body(TypedDict, total=False): partition: int; error_code: int; error_message: str | None
+class ReadShareGroupStateSummaryRequest:
+    group_id: str; topics: tuple[ReadShareGroupStateSummaryRequest.Topic, ...]
+    class Body(TypedDict, total=False): group_id: str; topics: Sequence[ReadShareGroupStateSummaryRequest.Topic.Body]
+    class Topic:
+        topic_id: UUID | None; partitions: tuple[ReadShareGroupStateSummaryRequest.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ReadShareGroupStateSummaryRequest.Partition.Body]
+    class Partition:
+        partition: int; leader_epoch: int
+        class Body(TypedDict, total=False): partition: int; leader_epoch: int
+class ReadShareGroupStateSummaryResponse:
+    results: tuple[ReadShareGroupStateSummaryResponse.Result, ...]
+    class Body(TypedDict, total=False): results: Sequence[ReadShareGroupStateSummaryResponse.Result.Body]
+    class Result:
+        topic_id: UUID | None; partitions: tuple[ReadShareGroupStateSummaryResponse.Partition, ...]
+        class Body(TypedDict, total=False): topic_id: UUID | None; partitions: Sequence[ReadShareGroupStateSummaryResponse.Partition.Body]
+    class Partition:
+        partition: int; error_code: int; error_message: str | None; state_epoch: int; leader_epoch: int; start_offset: int
+        delivery_complete_count: int
+        class Body(TypedDict, total=False):
+            partition: int; error_code: int; error_message: str | None; state_epoch: int; leader_epoch: int; start_offset: int
+            delivery_complete_count: int
 class StreamsGroupHeartbeatRequest:
     group_id: str; member_id: str; member_epoch: int; endpoint_information_epoch: int; instance_id: str | None; rack_id: str | None
     rebalance_timeout: int; topology: StreamsGroupHeartbeatRequest.Topology | None
