@@ -7,42 +7,26 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from kafkalab.engine.capture.secrets import SOUNDS_SECRET
+from kafkalab.engine.common.passwords import MASK, passwords_in, without_passwords
 from kafkalab.engine.common.texts import translatable
 
-MASK: Final = "••••••"
 PLUGIN_SETTING: Final = "connector.class"
 QUOTED_LENGTH_MIN: Final = 4
 """A shorter password is not searched for in texts: it would be found in ordinary words, and could be read from the gaps."""
 _PLACEHOLDER: Final = re.compile(r"\$\{[^}]*\}")
 """Names a secret that a config provider of the worker looks up."""
-_EMBEDDED: Final = re.compile(
-    r"""(?<=://) [^\s/:@]{0,200} : ([^\s/]{1,500}) @
-      | (?<=:thin:) [^\s/@]{1,200} / ([^\s@]{1,500}) @
-      | (?:password|passwd|pwd|secret|token|api_?key) \\?"? \s? [=:] \s? ("[^"\n]+"|'[^'\n]+'|\{[^}\n]+\}|[^\s&;,"']+)""",
-    re.IGNORECASE | re.VERBOSE,
-)
-"""A password in a URL, in Oracle's connection string, or as a parameter."""
 
 
 def masked_value(value: str, *, is_password: bool) -> str:
     """A password as a whole, or the passwords inside another value."""
     if is_password:
         return MASK if value and not _PLACEHOLDER.fullmatch(value) else value
-    return _EMBEDDED.sub(_hidden, value)
-
-
-def _hidden(found: re.Match[str]) -> str:
-    start, end = found.span(found.lastindex or 0)
-    return found.string[found.start() : start] + MASK + found.string[end : found.end()]
-
-
-def _embedded(value: str) -> list[str]:
-    return [found[found.lastindex or 0] for found in _EMBEDDED.finditer(value)]
+    return without_passwords(value)
 
 
 def unmasked(edited: str, original: str) -> str:
     """An edited value in which each remaining mask is the password that the original has there."""
-    pieces, passwords = edited.split(MASK), _embedded(original)
+    pieces, passwords = edited.split(MASK), passwords_in(original)
     if len(pieces) == 1:
         return edited
     if len(pieces) - 1 != len(passwords):
@@ -69,7 +53,7 @@ class PasswordMasker:
             is_password = self.is_password(plugin, name)
             shown[name] = masked_value(value, is_password=is_password)
             if shown[name] != value:
-                passwords = [*(one.strip("\"'") for one in _embedded(value)), *[value] * is_password]
+                passwords = [*(one.strip("\"'") for one in passwords_in(value)), *[value] * is_password]
                 self._seen.update(one for one in passwords if len(one) >= QUOTED_LENGTH_MIN)
         return shown
 
@@ -77,4 +61,4 @@ class PasswordMasker:
         """A trace or an error message for the screen."""
         for password in sorted(self._seen, key=len, reverse=True):
             text = text.replace(password, MASK)
-        return masked_value(text, is_password=False)
+        return without_passwords(text)

@@ -14,9 +14,10 @@ from kafkalab.connect.connectors import Connector
 from kafkalab.connect.internal_topics import TopicFinder, TopicTail
 from kafkalab.connect.masking import PasswordMasker
 from kafkalab.connect.replay import ConnectChange, ConnectReplay, Store
-from kafkalab.connect.rest import TIMEOUT_S, WorkerAbsent, WorkerApi, WorkerError, WorkerRefusal, is_on_this_machine, parse_url
+from kafkalab.connect.rest import WorkerApi, is_on_this_machine
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Cancelled, ClientError
+from kafkalab.engine.cluster.java.rest import TIMEOUT_S, WorkerAbsent, WorkerError, WorkerRefusal, parse_url
 from kafkalab.engine.common.texts import translatable
 
 T = TypeVar("T")

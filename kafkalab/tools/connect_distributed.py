@@ -40,7 +40,9 @@ def _run_worker(mode: str, call: ToolCall) -> int:
     try:
         settings = {key: value for key, value, _ in read_properties(Path(file))}
     except ConfigError as e:
-        raise ToolError(str(e), hint="Kafka's config folder has such files, and so has the manual's page on Connect.") from e
+        raise ToolError(
+            str(e), hint="The config folder of Kafka's distribution has such files. kafkalab serve --connect needs none."
+        ) from e
     if "listeners" not in settings:
         # Connect would listen on all interfaces, where its file connectors would serve the user's files without a login.
         settings["listeners"] = f"http://{LOOPBACK}:{REST_PORT}"

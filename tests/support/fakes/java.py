@@ -24,7 +24,7 @@ words = sys.argv[sys.argv.index("-cp") + 2:]
 settings = dict(line.rstrip("\\n").split("=", 1) for line in open(words[1]))
 print(json.dumps({"class": words[0], "words": words[2:], **settings}), flush=True)
 if settings.get("play") == "dies":
-    sys.exit("org.apache.kafka.common.config.ConfigException: Invalid value <b>x</b>")
+    sys.exit("org.apache.kafka.common.config.ConfigException: Invalid value <b>x</b> in db://app:hunter22@host")
 if "listeners" not in settings:
     print("INFO KafkaStreams - stream-client [a] State transition from REBALANCING to", settings.get("play", "RUNNING"), flush=True)
 if "listeners" not in settings or settings.get("play") == "silent":

@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.connect.masking import MASK
+from kafkalab.engine.common.passwords import MASK
 from kafkalab.ui.features.connect.form import ConnectorDialog, WorkerQuestion
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import CONNECT, Link

@@ -9,7 +9,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
-from kafkalab.ui.features.java.jars_dialog import JarsDialog
+from kafkalab.ui.features.java.jars_dialog import JarsDialog, NoJavaDialog
 from kafkalab.ui.features.java.view import JavaView
 from tests.support.fakes.java import JARS, JavaMachine, java_machine
 from tests.support.window.accessibility import obstacles
@@ -31,10 +31,15 @@ def test_from_no_java_to_a_killed_worker(staged: tuple[LiveWindow, JavaMachine])
     programs = window.context.cluster.java.by_name
     machine.install_java("11.0.2")
     live.trigger("java.start_connect")
-    live.wait(lambda: "is Java 11, which is too old" in window.stage.banner.text())
+    live.wait(lambda: window.findChild(NoJavaDialog))
+    no_java = window.findChild(NoJavaDialog)
+    assert "is Java 11, which is too old" in no_java.reason.text() and not obstacles(no_java)
+    machine.install_java("16")
+    click(no_java.submit_button)
+    live.wait(lambda: "is Java 16" in no_java.status.text())
 
     machine.install_java("17")
-    live.trigger("java.start_connect")
+    click(no_java.submit_button)
     live.wait(lambda: window.findChild(JarsDialog))
     dialog = window.findChild(JarsDialog)
     assert dialog.submit_button.text() == "Download 1 MB" and machine.asked == []

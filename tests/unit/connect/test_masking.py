@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalab.connect.masking import MASK, PasswordMasker, unmasked
+from kafkalab.connect.masking import PasswordMasker, unmasked
+from kafkalab.engine.common.passwords import MASK
 
 
 @pytest.mark.parametrize(

@@ -7,8 +7,9 @@ from collections.abc import Iterable
 
 import pytest
 
-from kafkalab.connect.masking import MASK, PasswordMasker
+from kafkalab.connect.masking import PasswordMasker
 from kafkalab.connect.replay import ConnectReplay, Store, store_of
+from kafkalab.engine.common.passwords import MASK
 from kafkalab.records.record import ListedRecord
 from tests.support.fakes.connect_worker import PASSWORDS, RECORDS
 

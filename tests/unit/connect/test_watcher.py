@@ -8,9 +8,9 @@ import pytest
 
 from kafkalab import Lab
 from kafkalab.connect import watcher
-from kafkalab.connect.masking import MASK
 from kafkalab.connect.watcher import ConnectWatcher, WorkerSighting
 from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.common.passwords import MASK
 from tests.support.fakes.connect_worker import FILE_SOURCE, LAB_SETTINGS, PASSWORDS, FakeWorker, write_records
 
 

@@ -1,48 +1,137 @@
-"""The two requests that the host sends to its own workers, which listen on loopback. No proxy is asked and no redirect followed."""
+"""Requests to the REST API of a Connect worker. A request goes to that address only: through no proxy, and after no redirect."""
 
 from __future__ import annotations
 
 import http.client
 import json
-from collections.abc import Mapping
+import time
+from collections.abc import Callable, Mapping
 from contextlib import closing
-from http import HTTPStatus
-from typing import Final
-from urllib.parse import quote
+from typing import Final, TypeVar
+from urllib.parse import SplitResult, quote, urlsplit
 
-from kafkalab.engine.cluster.errors import HostError
+import msgspec
+
+from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.common.texts import translatable
 
-HEALTH_TIMEOUT_S: Final = 2.0
-ANSWER_BYTES_MAX: Final = 1 << 20
+T = TypeVar("T")
+
+TIMEOUT_S: Final = 30.0
+ANSWER_BYTES_MAX: Final = 16 << 20
+RETRY_PAUSE_S: Final = 0.25
+_PIECE_BYTES: Final = 65_536
+_BUSY: Final = ("rebalance", "Cannot complete request", "Error trying to forward REST request")
+"""How a worker words a refusal that ends by itself, once the workers have agreed on a leader."""
 
 
-def is_healthy(url: str) -> bool:
-    """Whether the worker has joined its group and takes requests."""
+class WorkerError(ClientError):
+    """A worker gave no usable answer."""
+
+
+class WorkerAbsent(WorkerError):
+    """No connection was made, so another worker can be asked the same."""
+
+
+class WorkerRefusal(WorkerError):
+    """The worker's own error message."""
+
+
+def parse_url(url: str) -> SplitResult | None:
+    """None unless it is only a scheme, a host and a port, as workers advertise it. Any client can put any text into group metadata."""
     try:
-        status, answer = _ask(url, "GET", "/health", None, HEALTH_TIMEOUT_S)
-    except HostError:
-        return False
-    return status == HTTPStatus.OK and answer.get("status") == "healthy"
+        parts = urlsplit(url)
+        is_plain = parts.scheme in ("http", "https") and parts.hostname and parts.port and parts.username is None
+    except ValueError:
+        return None
+    return parts if is_plain and url.isascii() and url.removesuffix("/") == f"{parts.scheme}://{parts.netloc}" and " " not in url else None
 
 
-def put_connector(url: str, name: str, config: Mapping[str, str], timeout: float) -> bool:
-    """Create a connector or replace its settings. False while the workers rebalance.
-
-    :raises HostError: with the worker's reason.
-    """
-    status, answer = _ask(url, "PUT", f"/connectors/{quote(name, safe='')}/config", config, timeout)
-    if status not in (HTTPStatus.OK, HTTPStatus.CREATED, HTTPStatus.CONFLICT):
-        text = translatable("The worker has refused the connector {name}: {reason}")
-        raise HostError(text.format(name=name, reason=str(answer.get("message", status))))
-    return status != HTTPStatus.CONFLICT
+def connector_path(name: str, rest: str = "") -> str:
+    """Of a connector, or of something below it."""
+    return f"/connectors/{quote(name, safe='')}/{rest}".removesuffix("/")
 
 
-def _ask(url: str, method: str, path: str, body: object, timeout: float) -> tuple[int, dict[str, object]]:
-    try:
-        with closing(http.client.HTTPConnection(url.removeprefix("http://"), timeout=timeout)) as connection:
-            connection.request(method, path, None if body is None else json.dumps(body), {"Content-Type": "application/json"})
-            with connection.getresponse() as response:
-                return response.status, dict(json.loads(response.read(ANSWER_BYTES_MAX)))
-    except (OSError, ValueError, TypeError, http.client.HTTPException) as e:
-        raise HostError(translatable("The worker at {url} does not answer: {reason}").format(url=url, reason=e)) from e
+class WorkerRest:
+    """The requests that the host sends to its own workers. All methods block, and raise :class:`WorkerError`."""
+
+    def __init__(self, url: str, timeout_s: float = TIMEOUT_S) -> None:
+        self.url = url
+        self._timeout_s = timeout_s
+
+    def is_healthy(self) -> bool:
+        """Whether the worker has joined its group and takes requests."""
+        try:
+            return self._ask("GET", "/health", dict[str, object]).get("status") == "healthy"
+        except WorkerError:
+            return False
+
+    def update(self, name: str, settings: Mapping[str, str]) -> None:
+        """Replace all settings of a connector, or create it."""
+        self._change("PUT", connector_path(name, "config"), settings)
+
+    def _soon(self, is_done: Callable[[], bool]) -> bool:
+        deadline = time.monotonic() + self._timeout_s
+        while not is_done():
+            if time.monotonic() >= deadline:
+                return False
+            time.sleep(RETRY_PAUSE_S)
+        return True
+
+    def _change(self, method: str, path: str, body: object = None) -> None:
+        def attempt() -> bool:
+            try:
+                self._exchange(method, path, body)
+            except WorkerRefusal as refusal:
+                if not any(words in str(refusal) for words in _BUSY):
+                    raise
+                return False
+            return True
+
+        if not self._soon(attempt):
+            raise WorkerError(translatable("The workers are still rebalancing. Try again when their group is stable."))
+
+    def _ask(self, method: str, path: str, shape: type[T], body: object = None) -> T:
+        try:
+            return msgspec.json.decode(self._exchange(method, path, body), type=shape)
+        except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+            raise WorkerError(translatable("{url} does not answer as a Connect worker does.").format(url=self.url)) from None
+
+    def _exchange(self, method: str, path: str, body: object) -> bytes:
+        if (parts := parse_url(self.url)) is None:
+            raise WorkerAbsent(translatable("{url} is not the address of a worker.").format(url=self.url))
+        kind = http.client.HTTPSConnection if parts.scheme == "https" else http.client.HTTPConnection
+        with closing(kind(parts.hostname or "", parts.port, timeout=self._timeout_s)) as connection:
+            try:
+                connection.connect()
+            except (OSError, UnicodeError) as error:
+                text = translatable("{url} cannot be reached ({reason}). Check the worker's listeners and rest.advertised settings.")
+                raise WorkerAbsent(text.format(url=self.url, reason=getattr(error, "strerror", None) or error)) from None
+            try:
+                headers = {"Accept": "application/json", "Content-Type": "application/json"}
+                connection.request(method, path, None if body is None else json.dumps(body), headers)
+                with connection.getresponse() as response:
+                    status, content = response.status, self._content(response)
+            except (OSError, http.client.HTTPException):
+                raise WorkerError(translatable("{url} did not answer. Look at the worker's log.").format(url=self.url)) from None
+        if not 200 <= status < 300:
+            raise self._refusal(status, content)
+        return content
+
+    def _content(self, response: http.client.HTTPResponse) -> bytes:
+        content, deadline = bytearray(), time.monotonic() + self._timeout_s
+        while piece := response.read1(_PIECE_BYTES):
+            content += piece
+            if time.monotonic() > deadline:
+                raise TimeoutError
+            if len(content) > ANSWER_BYTES_MAX:
+                raise WorkerError(translatable("The answer of {url} is too large.").format(url=self.url))
+        return bytes(content)
+
+    def _refusal(self, status: int, content: bytes) -> WorkerRefusal:
+        if status in (401, 403):
+            return WorkerRefusal(translatable("{url} asks for a login, which KafkaLab cannot give.").format(url=self.url))
+        try:
+            return WorkerRefusal(str(json.loads(content)["message"])[:2_000])
+        except (ValueError, KeyError, TypeError, RecursionError):
+            return WorkerRefusal(translatable("{url} answered with HTTP status {status}.").format(url=self.url, status=status))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import locale
 import os
 import re
 import threading
@@ -12,16 +13,18 @@ from dataclasses import replace
 from typing import IO, Final
 
 from kafkalab.engine.cluster.errors import HostError
-from kafkalab.engine.cluster.java.rest import is_healthy
+from kafkalab.engine.cluster.java.rest import WorkerRest
 from kafkalab.engine.cluster.java.workspace import JavaWorkspace
 from kafkalab.engine.cluster.processes.process_tree import ProcessTree
 from kafkalab.engine.common.config.properties import properties_text
+from kafkalab.engine.common.passwords import without_passwords
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry.java import JavaProgram, JavaState
 
 LOG_LINES_MAX: Final = 5_000
 LINE_BYTES_MAX: Final = 2_000
 LOOK_INTERVAL_S: Final = 0.2
+HEALTH_TIMEOUT_S: Final = 2.0
 CAUSE_CHARS_MAX: Final = 300
 _STREAMS_STATE: Final = re.compile(r"stream-client \[.*] State transition from \w+ to (RUNNING|ERROR)$")
 """Streams reports its state nowhere else. After ERROR its JVM lives on without threads that process."""
@@ -119,7 +122,8 @@ class SupervisedProgram:
     def _read(self, output: IO[bytes]) -> None:
         with output:
             while raw := output.readline(LINE_BYTES_MAX):
-                line = raw.decode(errors="replace").rstrip()
+                # Connect logs passwords that are part of a URL, and the cause of a failure gets into recordings.
+                line = without_passwords(raw.decode(locale.getencoding(), errors="replace").rstrip())
                 with self._changed:
                     self._log.append(line)
                     if thrown := _EXCEPTION.match(line):
@@ -143,13 +147,16 @@ class SupervisedProgram:
         reader.join(1.0)
         with self._changed:
             self._tree = None
+            if status > 128:
+                # A signal has ended it. The last exception may be that of any connector.
+                self._cause = ""
             text = translatable("{program} has ended with status {status}.")
             self._enter(*self._ordered_end or (JavaState.FAILED, self._failure(text, status=status)))
 
     def _await_readiness(self, tree: ProcessTree, timeout: float) -> None:
         deadline = time.monotonic() + timeout
         while True:
-            answers = bool(self.now.url) and is_healthy(self.now.url)
+            answers = bool(self.now.url) and WorkerRest(self.now.url, HEALTH_TIMEOUT_S).is_healthy()
             with self._changed:
                 if self._tree is not tree or self.now.state is not JavaState.STARTING or self._ordered_end is not None:
                     return

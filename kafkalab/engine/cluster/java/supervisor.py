@@ -16,9 +16,9 @@ from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.java import settings
 from kafkalab.engine.cluster.java.jars import class_path, missing_jars
-from kafkalab.engine.cluster.java.rest import put_connector
+from kafkalab.engine.cluster.java.rest import WorkerError, WorkerRest
 from kafkalab.engine.cluster.java.runtime import JavaRuntime, find_java
-from kafkalab.engine.cluster.java.supervised import LOOK_INTERVAL_S, SupervisedProgram
+from kafkalab.engine.cluster.java.supervised import SupervisedProgram
 from kafkalab.engine.cluster.plan.ports import PORT_MAX, free_ports, is_port_free
 from kafkalab.engine.common.config import read_properties
 from kafkalab.engine.common.endpoints import LOOPBACK
@@ -139,10 +139,11 @@ class JavaSupervisor:
 
     def create_connector(self, name: str, config: Mapping[str, str], timeout: float) -> None:
         """Have a worker store a connector's settings."""
-        deadline = time.monotonic() + timeout
-        while not put_connector(self.running_worker().url, name, config, timeout):
-            if self._cluster.closing.wait(LOOK_INTERVAL_S) or time.monotonic() > deadline:
-                raise HostError(translatable("After {seconds:g} s the workers are still rebalancing. Try again.").format(seconds=timeout))
+        try:
+            WorkerRest(self.running_worker().url, timeout).update(name, config)
+        except WorkerError as e:
+            text = translatable("The connector {name} was not saved: {reason}")
+            raise HostError(text.format(name=name, reason=e)) from e
 
     def kill_all(self) -> None:
         """Kill every program."""

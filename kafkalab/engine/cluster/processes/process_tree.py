@@ -34,6 +34,8 @@ class ProcessTree:
             stdout=output,
             stderr=output,
             process_group=None if self._shares_terminal else 0,
+            # Windows opens a console window for the child of a process that has none, and a shared console sends it Ctrl+C.
+            creationflags=0 if output is None else getattr(subprocess, "CREATE_NO_WINDOW", 0),
         )
         self.pid = self._process.pid
         self.target = self._process.pid if self._shares_terminal else -self._process.pid

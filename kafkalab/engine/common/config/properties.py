@@ -170,4 +170,7 @@ def _unescape(text: str, source: str, line_number: int) -> str:
             raise ConfigError("", None, f"{source}, line {line_number}: \\u must be followed by four hexadecimal digits; {hint}")
         return chr(int(name[1:], 16)) if len(name) > 1 else _ESCAPES.get(name, name)
 
-    return _ESCAPE.sub(character, text) if "\\" in text else text
+    if "\\" not in text:
+        return text
+    # A character above U+FFFF is written as the two escapes of its UTF-16.
+    return _ESCAPE.sub(character, text).encode("utf-16-be", "surrogatepass").decode("utf-16-be", "surrogatepass")

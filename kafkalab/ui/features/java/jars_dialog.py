@@ -1,12 +1,16 @@
-"""The question before jars are fetched for a Java program."""
+"""What the window asks before a Java program starts: to get a Java, and whether to fetch the jars."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
+from typing import Final
 
+from PySide6.QtCore import QUrl
+from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QFileDialog
 
+from kafkalab.engine.cluster.errors import JavaMissing
 from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.ui.bridge.calls import HostError
 from kafkalab.ui.bridge.java import JarsNeed, jars_needed
@@ -15,6 +19,9 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.basic import label
 from kafkalab.ui.widgets.form import FormDialog, reason_of
+
+JAVA_PAGE: Final = "https://adoptium.net/"
+"""Eclipse Temurin, a free build of OpenJDK with installers for all three systems."""
 
 
 def with_java(context: WindowContext, kind: JavaKind, then: Callable[[], object], kafka_home: str | None = None) -> None:
@@ -28,13 +35,33 @@ def with_java(context: WindowContext, kind: JavaKind, then: Callable[[], object]
         dialog.succeeded.connect(lambda _: then())
         dialog.open()
 
-    context.jobs.start(
-        lambda job: jars_needed(kind, kafka_home),
-        text=tr("Looking for Java"),
-        owner=context,
-        on_result=go_on,
-        on_error=lambda error: context.tell(reason_of(error), error=True),
-    )
+    def failed(error: Exception) -> None:
+        if not isinstance(error, JavaMissing):
+            context.tell(reason_of(error), error=True)
+            return
+        dialog = NoJavaDialog(context, error, look)
+        dialog.succeeded.connect(go_on)
+        dialog.open()
+
+    def look(job: Job) -> JarsNeed | None:
+        return jars_needed(kind, kafka_home)
+
+    context.jobs.start(look, text=tr("Looking for Java"), owner=context, on_result=go_on, on_error=failed)
+
+
+class NoJavaDialog(FormDialog):
+    """Succeeds with the result of a further look, once that finds a Java."""
+
+    def __init__(self, context: WindowContext, error: JavaMissing, look: Callable[[Job], JarsNeed | None]) -> None:
+        note = tr("If an installer has changed PATH or JAVA_HOME, start KafkaLab again.")
+        super().__init__(context.window, tr("Java is needed"), tr("Look again"), note, width=540)
+        self._jobs, self._look = context.jobs, look
+        self.reason = label(reason_of(error), wrap=True, selectable=True)
+        self.body.addWidget(self.reason)
+        self.add_button(tr("Get Java at adoptium.net"), lambda: QDesktopServices.openUrl(QUrl(JAVA_PAGE)))
+
+    def carry_out(self, asked: None) -> None:
+        self.start(self._jobs, self._look, tr("Looking for Java"))
 
 
 class JarsDialog(FormDialog):

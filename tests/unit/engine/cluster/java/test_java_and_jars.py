@@ -120,5 +120,5 @@ def test_a_kafka_folder_is_used_for_as_long_as_it_has_the_jars(machine: JavaMach
 
 
 def test_any_setting_survives_its_properties_file() -> None:
-    settings = {"a b=:#": " C:\\한글\n ", "!": ""}
+    settings = {"a b=:#": " C:\\한글😀\n ", "!": ""}
     assert properties_text(settings).isascii() and parse_properties(properties_text(settings)) == settings

@@ -17,6 +17,7 @@ import pytest
 
 from kafkalab import HostError, Lab
 from kafkalab.engine.cluster.commands import parse_order
+from kafkalab.engine.common.passwords import MASK
 from kafkalab.lessons.orders import read_order
 from kafkalab.tools import launch
 from tests.support.fakes.java import JavaMachine
@@ -52,7 +53,7 @@ def test_a_worker_is_started_killed_restarted_and_stopped(lab: Lab, machine: Jav
     assert given["class"].endswith(".ConnectDistributed") and given["listeners"] == first.url and first.url.startswith("http://127.0.0.1:")
     assert (given["bootstrap.servers"], given["offset.flush.interval.ms"]) == (lab.bootstrap_servers, "5")
     assert Path(given["plugin.path"]).is_dir()
-    with pytest.raises(HostError, match="refused the connector a/b: no class"):
+    with pytest.raises(HostError, match="connector a/b was not saved: no class"):
         lab.create_connector("a/b", {})
     lab.kill_java("connect-1")
     assert lab.java_programs["connect-1"].state == "killed" and is_gone(first.pid)
@@ -68,7 +69,8 @@ def test_a_worker_that_dies_or_never_answers_has_failed_and_keeps_its_log(lab: L
     with pytest.raises(HostError, match=r"connect-2 was not ready after 0\.3 s"):
         lab.start_connect({"play": "silent"}, timeout=0.3)
     assert all(one.state == "failed" and is_gone(one.pid) for one in lab.java_programs.values())
-    assert "ConfigException" in lab.java_log("connect-1")[-1]
+    assert lab.java_log("connect-1")[-1].endswith(f"Invalid value <b>x</b> in db://app:{MASK}@host")
+    assert "hunter22" not in lab.java_programs["connect-1"].failure
     psutil.Process(lab.start_connect().pid).kill()
     wait_for(lambda: "status 137" in lab.java_programs["connect-3"].failure, "the failure")
 
