@@ -185,7 +185,7 @@ class ClientMetricsManager:
         if instance is None or instance.version < self._version:
             client = _properties(ctx, instance_id) if instance is None else instance.client
             instance = self._instances[instance_id] = self._subscribed(instance_id, client)
-            ctx.connection.when_closed = partial(self._forget, instance_id)
+            ctx.connection.when_closed[self] = partial(self._forget, instance_id)
             if len(self._instances) > INSTANCES_KEPT_MAX:
                 self._instances.popitem(last=False)
         self._instances.move_to_end(instance_id)

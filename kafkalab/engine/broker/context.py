@@ -71,6 +71,7 @@ class ConnectionInfo:
         "client_host",
         "client_port",
         "id",
+        "is_closed",
         "listener_name",
         "principal",
         "refused_client_id",
@@ -99,8 +100,9 @@ class ConnectionInfo:
         """The client id of a request whose API or version is not served."""
         self.software_name = ""
         self.software_version = ""
-        self.when_closed: Callable[[], None] | None = None
-        """Called once the connection is closed."""
+        self.is_closed = False
+        self.when_closed: dict[object, Callable[[], None]] = {}
+        """Called once the connection is closed; by the object that has asked for it."""
         self.stats = ConnectionStats()
 
     def forwarded(self, principal: Principal, client_host: str) -> ConnectionInfo:

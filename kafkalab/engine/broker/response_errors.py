@@ -48,7 +48,7 @@ def _places_in_response(api_key: int, version: int) -> _Places:
 def _places(layout: Layout) -> _Places:
     arrays = [(one.name, _places(one.message)) for one in layout.fields if one.is_array and one.message is not None]
     return _Places(
-        tuple(one.name for one in layout.fields if one.kafka_type == "error_code"),
+        tuple(one.name for one in layout.fields if one.kafka_type == "error_code" or one.name == "acknowledge_error_code"),
         tuple((name, inner) for name, inner in arrays if inner.codes or inner.arrays),
     )
 

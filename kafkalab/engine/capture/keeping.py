@@ -15,6 +15,8 @@ from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
 
 FRAME_BYTES_MAX: Final = 1 << 20
 """A frame that is larger even without its records keeps only its header."""
+FETCHES: Final = (ApiKey.FETCH, ApiKey.SHARE_FETCH)
+"""The APIs whose responses have records."""
 
 
 def decode(api_key: int, version: int, frame: bytes, body_at: int) -> Any:
@@ -64,16 +66,16 @@ def keep_response(
         frame = b"".join(bytes(len(chunk)) if type(chunk) is FileRegion else chunk for chunk in chunks)
         body_at = codec.read_response_header(api_key, version, frame, SIZE_BYTES)[1]
         kept = without_secrets(api_key, version, frame, body_at, codec.decode_response(api_key, version, frame, body_at), answers=request)
-    elif api_key == ApiKey.FETCH and (size > WHOLE_BYTES_MAX or cutter.hides_compressed):
+    elif api_key in FETCHES and (size > WHOLE_BYTES_MAX or cutter.hides_compressed):
         kept = KeptFrame(*cutter.cut(chunks, record_sets_of(body), now_ms))
     else:
         kept = KeptFrame(b"".join(chunks))
-    if api_key == ApiKey.FETCH:
+    if api_key in FETCHES:
         kept = without_connect_secrets(kept)
     header_bytes = 2 * SIZE_BYTES
     return kept if len(kept.kept) <= FRAME_BYTES_MAX else KeptFrame(kept.kept[:header_bytes], ((header_bytes, size - header_bytes, False),))
 
 
 def record_sets_of(body: Mapping[str, Any]) -> list[Any]:
-    """The records in a Fetch response that is still to be encoded."""
+    """The records in a Fetch or ShareFetch response that is still to be encoded."""
     return [records for topic in body.get("responses", ()) for part in topic["partitions"] if (records := part.get("records"))]

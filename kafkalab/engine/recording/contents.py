@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from kafkalab.engine.capture.frames import SIZE_BYTES, Gap, KeptFrame
+from kafkalab.engine.capture.keeping import FETCHES
 from kafkalab.engine.capture.packing import PackedRow, Rare, pack, unpack
 from kafkalab.engine.capture.row import Row, RowOrigin
 from kafkalab.engine.capture.spans import all_spans
@@ -66,8 +67,8 @@ def _edits(detail: str) -> str:
 
 
 def chunk_without_contents(chunk: RowChunk) -> RowChunk:
-    """The records in Produce requests and Fetch responses become gaps."""
-    if chunk.kind == IDLE_KIND or (chunk.kind >= 0 and chunk.kind not in (ApiKey.PRODUCE, ApiKey.FETCH)):
+    """The records in Produce requests and in the responses to Fetch and ShareFetch become gaps."""
+    if chunk.kind == IDLE_KIND or (chunk.kind >= 0 and chunk.kind not in (ApiKey.PRODUCE, *FETCHES)):
         return chunk
     connection, rows = unpack(chunk)
     origin = RowOrigin(connection, chunk.kind, chunk.delivery, chunk.cause, {})
@@ -82,7 +83,7 @@ def _row(origin: RowOrigin, packed: PackedRow) -> PackedRow:
         rare = rare._replace(rule=tuple(_applied(row.rule)))
     if row.api_key == ApiKey.PRODUCE and (frame := _without_records(row, is_response=False)):
         request, rare = frame.kept[SIZE_BYTES:], rare._replace(request_gaps=frame.gaps)
-    elif row.api_key == ApiKey.FETCH and (frame := _without_records(row, is_response=True)):
+    elif row.api_key in FETCHES and (frame := _without_records(row, is_response=True)):
         response, rare = frame.kept, rare._replace(response_gaps=frame.gaps)
     return (*packed[:8], request, response, *packed[10:12], tuple(rare))
 

@@ -169,8 +169,9 @@ class Listener:
         if not info.security_protocol.has_sasl and any(api_key == ApiKey.SASL_HANDSHAKE for api_key, _ in info.stats.apis):
             self._wrong_protocol(connection, Reason.SASL_UNEXPECTED, "The client wants to log in, and the listener has no SASL.")
         self._sampler.closed(connection)
-        if connection.info.when_closed is not None:
-            connection.info.when_closed()
+        info.is_closed = True
+        for callback in list(info.when_closed.values()):
+            callback()
 
     def active(self, connection: ServerConnection) -> None:
         """Note that bytes were received or sent."""

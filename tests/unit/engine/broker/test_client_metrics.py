@@ -239,8 +239,8 @@ def test_unreadable_metrics_are_refused_and_the_last_ones_stay(broker: Broker, c
 def test_a_client_is_forgotten_when_it_disconnects(broker: Broker) -> None:
     told = broker.subscribe()
     assert broker.subscribe(told.client_instance_id).error_code == Errors.THROTTLING_QUOTA_EXCEEDED
-    assert broker.connection.when_closed is not None
-    broker.connection.when_closed()
+    (forget,) = broker.connection.when_closed.values()
+    forget()
     assert broker.subscribe(told.client_instance_id, broker.connect(5_001)).error_code == Errors.NONE
 
 
