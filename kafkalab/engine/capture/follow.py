@@ -14,9 +14,9 @@ REBALANCE_PAUSE_MS: Final = 30_000
 """After this long without a step, the next step belongs to another rebalance."""
 _COMMITS: Final = frozenset({ApiKey.OFFSET_COMMIT, ApiKey.TXN_OFFSET_COMMIT})
 _OF_RECORDS: Final = _COMMITS | {ApiKey.PRODUCE, ApiKey.FETCH}
-_OF_MEMBERS: Final = frozenset(
-    {ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP, ApiKey.LEAVE_GROUP, ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT}
-)
+_OWNED_FIELDS: Final[dict[int, str]] = {ApiKey.CONSUMER_GROUP_HEARTBEAT: "topic_partitions", ApiKey.STREAMS_GROUP_HEARTBEAT: "active_tasks"}
+"""The heartbeats of members with epochs, and the field in which a member confirms its assignment."""
+_OF_MEMBERS: Final = frozenset({ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP, ApiKey.LEAVE_GROUP, ApiKey.HEARTBEAT, *_OWNED_FIELDS})
 
 
 def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int] | None:
@@ -140,15 +140,15 @@ def _episode_at(steps: Iterable[Row], row: Row, begins_another: Callable[[Sequen
 
 
 def _asks_for_change(step: Row) -> bool:
-    if step.api_key == ApiKey.CONSUMER_GROUP_HEARTBEAT:
+    if step.api_key in _OWNED_FIELDS:
         return getattr(step.decoded_request, "member_epoch", 1) <= 0
     return step.api_key != ApiKey.SYNC_GROUP
 
 
 def _completes_change(step: Row) -> bool:
-    if step.api_key == ApiKey.CONSUMER_GROUP_HEARTBEAT:
+    if step.api_key in _OWNED_FIELDS:
         request = step.decoded_request
-        return request is not None and request.member_epoch > 0 and request.topic_partitions is not None
+        return request is not None and request.member_epoch > 0 and getattr(request, _OWNED_FIELDS[step.api_key]) is not None
     return step.api_key == ApiKey.SYNC_GROUP and step.is_delivered and not step.error_code
 
 

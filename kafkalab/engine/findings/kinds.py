@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, waiting
+from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, streams, waiting
 from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 
 DIAGNOSES: Final[tuple[type[ClientDiagnosis], ...]] = (
     *waiting.DIAGNOSES,
     *reading.DIAGNOSES,
     *membership.DIAGNOSES,
+    *streams.DIAGNOSES,
     *commits.DIAGNOSES,
     *producers.DIAGNOSES,
     *records.DIAGNOSES,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final
 
@@ -13,17 +14,19 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.findings import RequestId
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
 
-HEARTBEATS: Final = (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT)
+EPOCH_HEARTBEATS: Final[Mapping[int, str]] = {ApiKey.CONSUMER_GROUP_HEARTBEAT: "consumer", ApiKey.STREAMS_GROUP_HEARTBEAT: "streams"}
+"""Those with which members also join and leave, and their group protocols."""
+HEARTBEATS: Final = (ApiKey.HEARTBEAT, *EPOCH_HEARTBEATS)
 
 
 @dataclass(slots=True, kw_only=True)
 class SeenMember:
-    """A consumer in a group, of either protocol."""
+    """A consumer in a group, of any protocol."""
 
     client_id: str
     group: str
     instance_id: str | None
-    is_classic: bool
+    protocol: str  # classic, consumer or streams
     topics: frozenset[str]
     rebalance_timeout_ms: int
     joined_ms: float  # when it became a member
@@ -32,6 +35,10 @@ class SeenMember:
     heartbeat: RequestId  # the last one, or the request to join
     connection: ConnectionId  # to the coordinator
     gone_ms: float = math.inf
+
+    @property
+    def is_classic(self) -> bool:
+        return self.protocol == "classic"
 
 
 class Members(Recent[str, SeenMember]):
@@ -59,17 +66,20 @@ class Members(Recent[str, SeenMember]):
         api = seen.row.api_key
         if api not in (ApiKey.JOIN_GROUP, *HEARTBEATS) or (request := seen.request) is None:
             return
-        is_classic = api != ApiKey.CONSUMER_GROUP_HEARTBEAT
+        is_classic = api not in EPOCH_HEARTBEATS
         joins = request.protocol_type == CONSUMER_PROTOCOL_TYPE if api == ApiKey.JOIN_GROUP else not is_classic and not request.member_epoch
         if joins and seen.response is not None and not seen.row.error_code:
             member_id = seen.response.member_id or request.member_id
             before, gone_ms = self.get(member_id), self._gone_ms.get(member_id, -math.inf)
+            topics = seen.row.topics
+            if api == ApiKey.STREAMS_GROUP_HEARTBEAT:
+                topics = tuple(topic for part in request.topology.subtopologies for topic in part.source_topics)
             self[member_id] = SeenMember(
                 client_id=seen.client_id,
                 group=request.group_id,
                 instance_id=request.group_instance_id if is_classic else request.instance_id,
-                is_classic=is_classic,
-                topics=frozenset(seen.row.topics),
+                protocol=EPOCH_HEARTBEATS.get(api, "classic"),
+                topics=frozenset(topics),
                 rebalance_timeout_ms=request.rebalance_timeout
                 if request.rebalance_timeout > 0 or not is_classic
                 else request.session_timeout,
@@ -82,6 +92,6 @@ class Members(Recent[str, SeenMember]):
             )
         elif (member := self.get(request.member_id)) is not None:
             member.heard_ms, member.heartbeat, member.connection = seen.at_ms, seen.id, seen.connection
-            if not is_classic and request.subscribed_topic_names is not None:
+            if api == ApiKey.CONSUMER_GROUP_HEARTBEAT and request.subscribed_topic_names is not None:
                 member.topics = frozenset(request.subscribed_topic_names)
             self.move_to_end(request.member_id)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import difflib
 import math
 from collections.abc import Iterator, Mapping
 from typing import Final
 
 from kafkalab.engine.capture.packing import CLOSED, CapturedConnection
+from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.findings.libraries import library_of, spelled
 from kafkalab.engine.findings.members import Members, SeenMember
 from kafkalab.engine.findings.recent import Recent
@@ -33,7 +35,9 @@ class ClusterMirror:
         self.transactions: dict[str, lv.TransactionLevel] = {}
         self.connections: Recent[ConnectionId, CapturedConnection] = Recent(CONNECTIONS_MAX)
         """The open connections of clients."""
+        self.restore_consumers: dict[lv.ConnectionKey, lv.ConnectionLevel] = {}
         self.members = Members()
+        self._nearest: Recent[tuple[str, int], str] = Recent(200)
         self._libraries: Recent[str, str] = Recent()
         self._closed: Recent[ConnectionId, None] = Recent()
         self._failed: set[int] = set()
@@ -64,6 +68,18 @@ class ClusterMirror:
         replica = self.levels.get(lv.ReplicaKey(known.leader, topic, partition)) if isinstance(known, lv.PartitionLevel) else None
         return replica if isinstance(replica, lv.ReplicaLevel) else None
 
+    def nearest_topic(self, missing: str) -> str:
+        """A sentence with the topic that a client may have meant; empty if no name is near."""
+        key = (missing, len(self.topics))
+        if key not in self._nearest:
+            names = {name.lower(): name for name, level in self.topics.items() if not level.internal}
+            self._nearest[key] = next((names[near] for near in difflib.get_close_matches(missing.lower(), names, 1)), "")
+        return self._nearest[key] and translatable("The nearest name is {topic}.").format(topic=self._nearest[key])
+
+    def is_streams_application(self, group_id: str) -> bool:
+        """With either group protocol."""
+        return group_id in self.groups and self.groups[group_id].streams is not None
+
     def group_of(self, client_id: str, topic: str, partition: int) -> str:
         """The group that has assigned a partition to a client; empty if there is none, or several."""
         found = {
@@ -93,6 +109,10 @@ class ClusterMirror:
                     self.groups[group_id] = group
                 case lv.TransactionKey(transactional_id), lv.TransactionLevel() as transaction:
                     self.transactions[transactional_id] = transaction
+                case lv.ConnectionKey() as connection, lv.ConnectionLevel() as known_connection if known_connection.changelog_reads:
+                    self.restore_consumers[connection] = known_connection
+                case lv.ConnectionKey() as connection, _:
+                    self.restore_consumers.pop(connection, None)
                 case lv.TopicKey(topic), _:
                     self.topics.pop(topic, None)
                 case lv.GroupKey(group_id), _:

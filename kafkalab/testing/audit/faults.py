@@ -76,7 +76,7 @@ def _classic(name: str, apis: tuple[str, ...], lack: str, strike: str, *, may_st
     return Fault(name, classic_rule(name), apis, lack, strike, may_stop=may_stop)
 
 
-_HEARTBEATS: Final = ("Heartbeat", "ConsumerGroupHeartbeat")
+_HEARTBEATS: Final = ("Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat")
 _OF_LEADERS: Final = ("Produce", "Fetch")
 _NO_RECORDS: Final = "neither produced nor fetched"
 _HOLD: Final = Rule(hold=True, times=1)

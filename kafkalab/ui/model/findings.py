@@ -13,13 +13,14 @@ if TYPE_CHECKING:
     from kafkalab.ui.model.cluster import ClusterModel
 
 _KINDS_OF_LESSON: Final = {
-    "first-record": ("unknown-topic", "topic-by-typo"),
+    "first-record": ("unknown-topic", "topic-by-typo", "missing-source-topic"),
     "bootstrap": ("address-not-reached", "metadata-storm", "reconnect-storm", "login-storm", "leaked-connections", "removed-version"),
-    "keys": ("hot-partition", "key-in-two-partitions"),
+    "keys": ("hot-partition", "key-in-two-partitions", "not-copartitioned"),
     "batches": ("tiny-batches", "producer-per-record"),
     "full-buffer": ("throttled",),
     "offsets": ("began-at-end", "same-offset", "never-commits", "commits-each-record", "commits-backwards"),
-    "groups": ("no-partitions", "different-subscriptions"),
+    "groups": ("no-partitions", "different-subscriptions", "more-instances-than-tasks"),
+    "compaction": ("long-restore",),
     "rebalance": ("max-poll-interval", "missed-heartbeats", "rebalance-loop", "same-instance-id"),
     "retention": ("offset-out-of-range", "timestamps-in-seconds"),
     "failover": ("former-leader",),

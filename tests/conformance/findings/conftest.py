@@ -19,6 +19,8 @@ QUICK_GROUPS = {
     "group.min.session.timeout.ms": 100,
     "group.consumer.min.heartbeat.interval.ms": 100,
     "group.consumer.heartbeat.interval.ms": 100,
+    "group.streams.initial.rebalance.delay.ms": 0,
+    "group.streams.assignment.interval.ms": 0,
 }
 WINDOWS = (
     (commits.NeverCommits, "COMMITS_WITHIN_MS"),

@@ -16,7 +16,8 @@ from tests.support.message_types import own_fields
 class RawClient:
     """One connection. Tests give related APIs one body, so keys that an API does not have are left out."""
 
-    def __init__(self, address: str, timeout_s: float = 30.0) -> None:
+    def __init__(self, address: str, timeout_s: float = 30.0, *, client_id: str = "raw-client") -> None:
+        self._client_id = client_id
         host, _, port = address.rpartition(":")
         self._socket = socket.create_connection((host, int(port)), timeout=timeout_s)
         self._stream = self._socket.makefile("rb")
@@ -37,7 +38,7 @@ class RawClient:
         """Send requests one behind the other, and only then wait for the answers."""
         ids = [next(self._correlation_ids) for _ in requests]
         frames = [
-            b"".join(codec.encode_request(*request[:2], number, "raw-client", own_fields(request[0], request[2])))
+            b"".join(codec.encode_request(*request[:2], number, self._client_id, own_fields(request[0], request[2])))
             for number, request in zip(ids, requests, strict=True)
         ]
         self._socket.sendall(b"".join(frames))

@@ -17,7 +17,10 @@ def expire_member(services: BrokerServices, heartbeat: Mapping[str, Any], then: 
     """Remove the sender of a heartbeat from its group."""
     member = (heartbeat["member_id"], heartbeat.get("group_instance_id") or heartbeat.get("instance_id"), REASON)
     try:
-        services.group_coordinator.leave_group(heartbeat["group_id"], [member], lambda _response: _soon(services, then))
+        if "topology" in heartbeat:
+            services.group_coordinator.expire_streams_member(heartbeat["group_id"], heartbeat["member_id"], lambda _: _soon(services, then))
+        else:
+            services.group_coordinator.leave_group(heartbeat["group_id"], [member], lambda _response: _soon(services, then))
     except ApiError:
         then()  # This broker is not the coordinator, which the heartbeat's response will say.
 

@@ -220,6 +220,13 @@ class GroupCoordinator:
         shard = self.runtime.active_shard(self._partition_or_raise(request.group_id))
         shard.streams.heartbeat(caller, request, topology, create_topics, respond)
 
+    def expire_streams_member(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
+        """Remove a member of a streams group, for a rule.
+
+        :raises ApiError: when this broker does not have the member.
+        """
+        self.runtime.active_shard(self._partition_or_raise(group_id)).streams.expire(group_id, member_id, answer)
+
     def store_topology_description(self, request: StreamsGroupTopologyDescriptionUpdateRequest) -> None:
         """Handle a StreamsGroupTopologyDescriptionUpdate.
 

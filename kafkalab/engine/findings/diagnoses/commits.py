@@ -53,7 +53,9 @@ class NeverCommits(ClientDiagnosis):
                 self.resolve(client_id, group)
         elif not row.is_idle:
             for member in self.cluster.members.of_client(seen.client_id, seen.at_ms - EVENT_EARLY_MS):
-                if member.group not in self._committing and (seen.client_id, member.group) not in self._sent:
+                # Kafka Streams commits by itself, every 30 s.
+                commits = member.group in self._committing or self.cluster.is_streams_application(member.group)
+                if not commits and (seen.client_id, member.group) not in self._sent:
                     for part in seen.partitions:
                         if part.record_count and part.topic in member.topics:
                             self._sent[seen.client_id, member.group] = _Sent(seen.at_ms, part.topic, seen.id)

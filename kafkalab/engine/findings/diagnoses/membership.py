@@ -11,7 +11,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.findings.diagnosis import ClientDiagnosis, listed, seconds
 from kafkalab.engine.findings.libraries import AIOKAFKA, JAVA, KAFKA_PYTHON, LIBRDKAFKA
-from kafkalab.engine.findings.members import HEARTBEATS, SeenMember
+from kafkalab.engine.findings.members import EPOCH_HEARTBEATS, HEARTBEATS, SeenMember
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import ConnectionId, Seen
 from kafkalab.engine.findings.view import ClusterMirror
@@ -65,7 +65,7 @@ class MaxPollInterval(_Removal):
     title = translatable("Too long between polls")
     advice = translatable("Raise {setting}, or do less work between two polls. Records that it had not committed are read again.")
     setting = "max.poll.interval.ms"
-    apis = (ApiKey.LEAVE_GROUP, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT, CLOSED)
+    apis = (ApiKey.LEAVE_GROUP, *EPOCH_HEARTBEATS, ApiKey.JOIN_GROUP, ApiKey.OFFSET_COMMIT, CLOSED)
     events = (RebalanceStepped,)
     CLOSES_WITHIN_MS: Final = 1_000
     LIBRDKAFKA_CLOSES_WITHIN_MS: Final = 250
@@ -87,7 +87,7 @@ class MaxPollInterval(_Removal):
         if api == ApiKey.LEAVE_GROUP:
             for leaving in request.members or [request]:
                 self._left(seen, getattr(leaving, "member_id", ""), getattr(leaving, "reason", None) or "")
-        elif api == ApiKey.CONSUMER_GROUP_HEARTBEAT and request.member_epoch < 0:
+        elif api in EPOCH_HEARTBEATS and request.member_epoch < 0:
             self._left(seen, request.member_id, "")
         elif api != ApiKey.OFFSET_COMMIT or seen.row.error_code:
             for member_id, leave in list(self._leaves.items()):
@@ -186,7 +186,7 @@ class MissedHeartbeats(_Removal):
                 proof=[member.heartbeat],
                 severity="warning" if is_connected and is_calm else "hint",
                 advice=advice if is_calm else translatable("A fault of the cluster came before. A longer {setting} would outlast it."),
-                setting=None if member.is_classic else "group.consumer.session.timeout.ms",
+                setting=None if member.is_classic else f"group.{member.protocol}.session.timeout.ms",
             )
 
 

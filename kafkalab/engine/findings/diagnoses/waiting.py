@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
@@ -37,7 +36,7 @@ class NoPartitions(ClientDiagnosis):
 
     def review(self) -> None:
         for name, group in self.cluster.groups.items():
-            if group.state != "Stable":
+            if group.state != "Stable" or group.streams is not None:
                 continue
             members = list(self.cluster.members_of(group))
             idle = {one.client_id: member for one, member in members if not one.assignment and not one.target}
@@ -81,7 +80,6 @@ class UnknownTopic(ClientDiagnosis):
         super().__init__(cluster)
         self._groups: Recent[str, str] = Recent()  # by client id
         self._missing: Recent[tuple[str, str], _Missing] = Recent(200)
-        self._nearest: Recent[tuple[str, int], str] = Recent(200)
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.groups:
@@ -96,21 +94,15 @@ class UnknownTopic(ClientDiagnosis):
         connected = self.cluster.client_ids() if self._missing else set()
         for (client_id, topic), missing in list(self._missing.items()):
             group = self._groups.get(client_id)
-            if topic in self.cluster.topics:
+            # The coordinator of a streams group creates the internal topics, and names the missing sources itself.
+            if topic in self.cluster.topics or any(one.protocol == "streams" for one in self.cluster.members.of_client(client_id, 0)):
                 self.resolve(client_id, topic)
             elif group is not None and (not missing.may_be_created or self.cluster.now_ms - missing.first_ms >= self.CREATION_MS):
                 text = translatable("{client} of group {group} asks for topic {topic}, which does not exist.")
-                text = joined((text.format(client=client_id, group=group, topic=topic), self._suggestion(topic)), " ")
+                text = joined((text.format(client=client_id, group=group, topic=topic), self.cluster.nearest_topic(topic)), " ")
                 self.report(client_id, text, subject=topic, group=group, topic=topic, proof=[missing.request])
             if topic in self.cluster.topics or client_id not in connected:
                 del self._missing[client_id, topic]
-
-    def _suggestion(self, topic: str) -> str:
-        key = (topic, len(self.cluster.topics))
-        if key not in self._nearest:
-            names = {name.lower(): name for name, level in self.cluster.topics.items() if not level.internal}
-            self._nearest[key] = next((names[near] for near in difflib.get_close_matches(topic.lower(), names, 1)), "")
-        return self._nearest[key] and translatable("The nearest name is {topic}.").format(topic=self._nearest[key])
 
 
 @dataclass(slots=True)

@@ -12,7 +12,7 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.requests_focus import Picked
 from kafkalab.ui.theme.formats import format_count
 
-_OF_MEMBERS: Final = frozenset({"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat"})
+_OF_MEMBERS: Final = frozenset({"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat"})
 
 
 def trails_of(row: Row | None, chosen: FieldNode | None) -> dict[str, Picked]:

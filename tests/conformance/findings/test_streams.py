@@ -1,0 +1,109 @@
+"""The findings, the rule ``expire`` and Why? for scripted stream threads."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from typing import Any
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.capture.follow import follow
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.findings.diagnoses.streams import LongRestore
+from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.clients.patients import Patients
+from tests.support.clients.raw_client import RawClient
+from tests.support.clients.stream_thread import StreamThread
+from tests.support.waiting import wait_for
+
+Join = Callable[..., StreamThread]
+
+
+@pytest.fixture
+def join(lab: Lab, topic: str) -> Iterator[Join]:
+    """Starts a thread of the application that is named as the test's topic. Its one subtopology reads that topic."""
+    with ExitStack() as stack:
+
+        def joined(name: str, **fields: Any) -> StreamThread:
+            client = stack.enter_context(RawClient(lab.bootstrap_servers, client_id=f"{name}-StreamThread-1-consumer"))
+            client.ask(ApiKey.FIND_COORDINATOR, 4, {"coordinator_keys": [topic]})
+            topology = {"subtopologies": [{"subtopology_id": "0", "source_topics": [topic], **fields}]}
+            thread = StreamThread(client.ask, f"{topic}-{name}", group=topic, version=1, topology=topology)
+            wait_for(lambda: thread.join().error_code == Errors.NONE, "the thread has joined")
+            stack.callback(thread.send, -1)
+            return thread
+
+        yield joined
+
+
+def settle(*threads: StreamThread) -> None:
+    wait_for(lambda: [one.beat() for one in threads] and threads[0].described().group_state == "Stable", "a stable group")
+
+
+def test_a_missing_source_topic_is_one_finding_until_it_is_created(lab: Lab, patients: Patients, join: Join, topic: str) -> None:
+    first, _ = (join(name, source_topics=[f"{topic}s"]) for name in "ab")
+    finding = patients.found("missing-source-topic")
+    assert finding.text.endswith(f"Source topics {topic}s are missing. The nearest name is {topic}.")
+    assert (finding.group, finding.topic, len(lab.findings(group=topic))) == (topic, f"{topic}s", 1)
+    lab.create_topic(f"{topic}s")
+    settle(first)
+    patients.found("missing-source-topic", lambda one: one.is_over)
+
+
+def test_topics_that_are_not_copartitioned_are_found_after_the_thread_has_left(
+    lab: Lab, patients: Patients, join: Join, topic: str
+) -> None:
+    lab.create_topic(f"{topic}-wide", partitions=2)
+    join("a", source_topics=[topic, f"{topic}-wide"], copartition_groups=[{"source_topics": [0, 1]}]).send(-1)
+    finding = patients.found("not-copartitioned")
+    assert f"{topic}=1, {topic}-wide=2" in finding.text and "repartition()" in finding.advice and finding.is_warning
+
+
+def test_a_thread_without_a_task_is_named_until_it_gets_one(patients: Patients, join: Join, topic: str) -> None:
+    first = join("a")
+    settle(first)
+    second = join("b")
+    settle(first, second)
+    finding = patients.found("more-instances-than-tasks")
+    assert finding.text == f"b-StreamThread-1-consumer has no task: application {topic} has 2 stream threads, and its task count is 1."
+    assert patients.kinds() == {finding.kind}
+    first.send(-1)
+    settle(second)
+    wait_for(lambda: not patients.kinds(), "the hint is gone")
+
+
+def test_a_restore_is_reported_until_its_task_writes(
+    lab: Lab, patients: Patients, join: Join, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(LongRestore, "TOLD_AFTER_MS", 0)
+    changelog, producer = f"{topic}-counts-changelog", patients.producer()
+
+    def write(count: int) -> None:
+        for _ in range(count):
+            producer.produce(changelog, b"1", b"word")
+        assert producer.flush(30) == 0
+
+    settle(join("a", state_changelog_topics=[{"name": changelog}]))
+    write(10)
+    with RawClient(lab.bootstrap_servers, client_id="a-StateUpdater-1-restore-consumer") as client:
+        partition = {"partition": 0, "fetch_offset": 3, "partition_max_bytes": 1}
+        client.ask(ApiKey.FETCH, 12, {"max_wait": 0, "min_bytes": 1, "topics": [{"topic": changelog, "partitions": [partition]}]})
+        text = patients.found("long-restore").text
+        assert changelog in text and text.endswith("with 7 offsets to go. Until then these tasks process nothing: 0_0.")
+        write(1)
+        wait_for(lambda: all(one.is_over for one in lab.findings(kind="long-restore")), "the restore is over")
+
+
+def test_a_rule_expires_a_thread_and_its_requests_can_be_followed(lab: Lab, join: Join, topic: str) -> None:
+    thread = join("a")
+    settle(thread)
+    lab.add_rule(expire=True, group=topic, times=1)
+    assert thread.beat().error_code == Errors.UNKNOWN_MEMBER_ID
+    assert thread.described().group_state == "Empty"
+    thread.join()
+    settle(thread)
+    rows = [row for row in lab.requests("StreamsGroupHeartbeat") if row.groups == (topic,)]
+    again = [row for row in rows if row.decoded_request.member_epoch == 0][-1]
+    assert follow(rows, again) == rows[rows.index(again) :]
