@@ -229,7 +229,7 @@ def simulate(
     wide: Annotated[
         bool, typer.Option("--wide/--narrow", help="Topics that are compacted, short-lived or led uncleanly, too, or none but one.")
     ] = True,
-    group_protocol: Annotated[str, typer.Option(help="Of the consumer group: classic or consumer (KIP-848).")] = "classic",
+    group_protocol: Annotated[str, typer.Option(help="Of the group: classic, consumer (KIP-848) or streams (KIP-1071).")] = "classic",
     transactors: Annotated[
         int | None, typer.Option(help="How many transactional producers; by default up to three in half of the wide runs.")
     ] = None,

@@ -27,7 +27,7 @@ from kafkalab.engine.common.config.providers import is_provider_setting
 from kafkalab.engine.common.texts import counted
 from kafkalab.engine.recording.file import opening_line
 from kafkalab.engine.simulation.nemesis import KINDS
-from kafkalab.engine.simulation.run import RunOutcomes, RunSettings, run_seed
+from kafkalab.engine.simulation.run import MEMBER_KINDS, RunOutcomes, RunSettings, run_seed
 from kafkalab.engine.simulation.shrink import shrink
 from kafkalab.engine.simulation.timeline import TimelineError, lines, read_timeline, write_timeline
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
@@ -38,7 +38,7 @@ from kafkalab.engine.zookeeper.server.settings import ZooKeeperSettings
 EXIT_OK: Final = 0
 EXIT_WRONG: Final = 1
 EXIT_USAGE: Final = 2
-GROUP_PROTOCOLS: Final = ("classic", "consumer")
+GROUP_PROTOCOLS: Final = tuple(MEMBER_KINDS)
 ALL_KINDS: Final = (*KINDS, *WIDE_KINDS, *ZOOKEEPER_KINDS)
 PROGRESS_S: Final = 10.0
 DETAIL_LENGTH_MAX: Final = 1_000
@@ -238,7 +238,7 @@ def _check_zookeeper(servers: int, migration: str | None, kinds: tuple[str, ...]
     needing = ["--migration"] if migration else [f"The fault {kind}" for kind in kinds if kind in ZOOKEEPER_KINDS]
     if needing and not servers:
         raise ValueError(f"{needing[0]} needs an ensemble: add --zookeeper 1, 3 or 5.")
-    if servers and group_protocol == "consumer":
+    if servers and group_protocol in GROUP_PROTOCOLS[1:]:
         raise ValueError("Brokers on ZooKeeper have only the classic group protocol.")
 
 

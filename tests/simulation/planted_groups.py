@@ -1,4 +1,4 @@
-"""Planted bugs of groups with the consumer protocol (KIP-848)."""
+"""Planted bugs of groups with the consumer protocol (KIP-848) and the streams protocol (KIP-1071)."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from typing import Any, Final
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.epochs.change import Change as GroupChange
 from kafkalab.engine.coordinator.group.epochs.member import LEFT
+from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
+from kafkalab.engine.coordinator.group.streams.member import StreamsMember
 from kafkalab.engine.protocol.offsets_topic import ConsumerGroupTargetAssignmentMemberKey
 from kafkalab.engine.simulation.run import RunSettings
 from tests.simulation.planted import Change, PlantedBug
@@ -23,6 +25,11 @@ REBALANCES: Final = RunSettings(
     config={"group.consumer.min.session.timeout.ms": "3000", "group.consumer.session.timeout.ms": "4000"},
 )
 """Members are paused for longer than their sessions."""
+TASK_MOVES: Final = replace(
+    REBALANCES,
+    group_protocol="streams",
+    config={"group.streams.min.session.timeout.ms": "3000", "group.streams.session.timeout.ms": "6000"},
+)
 
 
 def _given_away_before_revocation() -> Sequence[Change]:
@@ -58,6 +65,19 @@ def _target_not_persisted() -> Sequence[Change]:
     return [(GroupChange, "put", put)]
 
 
+def _standby_promoted_at_once() -> Sequence[Change]:
+    right = StreamsGroup.is_blocked
+
+    def is_blocked(self: StreamsGroup, member: StreamsMember, task: Any, is_active: bool) -> bool:
+        return task not in member.held.standby and right(self, member, task, is_active)
+
+    return [(StreamsGroup, "is_blocked", is_blocked)]
+
+
+def _closing_tasks_counted_as_free() -> Sequence[Change]:
+    return [(StreamsMember, "held", property(lambda self: self.assigned))]
+
+
 GROUP_BUGS: Final = (
     PlantedBug(
         "given away before revocation",
@@ -90,5 +110,21 @@ GROUP_BUGS: Final = (
         1,
         frozenset({"not in time"}),
         replace(REBALANCES, kinds=("stall_member", "kill")),
+    ),
+    PlantedBug(
+        "standby promoted at once",
+        "a standby task becomes active while its previous owner still runs it",
+        _standby_promoted_at_once,
+        1,
+        frozenset({"two owners"}),
+        TASK_MOVES,
+    ),
+    PlantedBug(
+        "closing tasks counted as free",
+        "a task is given away as soon as its owner has been told to close it",
+        _closing_tasks_counted_as_free,
+        1,
+        frozenset({"two owners"}),
+        TASK_MOVES,
     ),
 )

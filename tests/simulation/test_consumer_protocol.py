@@ -1,4 +1,4 @@
-"""Runs whose group uses the consumer protocol (KIP-848), with the faults and checks of the others."""
+"""Runs whose group uses the consumer protocol (KIP-848) or the streams protocol (KIP-1071), with the faults and checks of the others."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import pytest
 
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.simulation.run import RunSettings, run_seed
+from kafkalab.engine.telemetry.events import GroupStateChanged
 from tests.support.thorough import thorough_except
 
 pytestmark = pytest.mark.usefixtures("quiet_nodes")
@@ -29,3 +30,11 @@ def test_runs_succeed_with_the_consumer_protocol(seed: int, monkeypatch: pytest.
     outcomes = run_seed(seed, replace(SETTINGS, is_wide=seed > 2))
     assert outcomes.is_right, f"kafkalab simulate --seed {seed} --group-protocol consumer: {outcomes.detail}"
     assert heartbeats > 10
+
+
+@pytest.mark.parametrize("seed", thorough_except(range(1, 4), 1))
+def test_runs_succeed_with_the_streams_protocol(seed: int) -> None:
+    outcomes = run_seed(seed, replace(SETTINGS, group_protocol="streams", is_wide=seed > 1))
+    assert outcomes.is_right, f"kafkalab simulate --seed {seed} --group-protocol streams: {outcomes.detail}"
+    states = [timed.event for timed in outcomes.events if isinstance(timed.event, GroupStateChanged)]
+    assert ("streams", "Stable") in {(one.group_type, one.new_state) for one in states}

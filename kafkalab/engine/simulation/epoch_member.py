@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
@@ -43,9 +43,19 @@ class SimEpochMember(SimMember):
             self._beat()
 
     def _beat(self) -> None:
-        is_joining = not self.epoch
         asked_ms = self.clock.now_ms()
         named = [self._ownerships[tp] for tp in self.owned]
+
+        def answered(response: ConsumerGroupHeartbeatResponse | None) -> None:
+            if response is not None and not response.error_code:
+                for ownership in named:
+                    ownership.until_ms = asked_ms
+            self._heard(response)
+
+        self._send_heartbeat(answered)
+
+    def _send_heartbeat(self, answered: Callable[[Any], None]) -> None:
+        is_joining = not self.epoch
         body: ConsumerGroupHeartbeatRequest.Body = {
             "group_id": self.group,
             "member_id": self.name,
@@ -54,13 +64,6 @@ class SimEpochMember(SimMember):
             "subscribed_topic_names": self.topics if is_joining else None,
             "topic_partitions": self._by_topic_id(self.owned),
         }
-
-        def answered(response: ConsumerGroupHeartbeatResponse | None) -> None:
-            if response is not None and not response.error_code:
-                for ownership in named:
-                    ownership.until_ms = asked_ms
-            self._heard(response)
-
         self._ask(ApiKey.CONSUMER_GROUP_HEARTBEAT, body, answered)
 
     def _by_topic_id(self, partitions: Iterable[TopicPartition]) -> list[ConsumerGroupHeartbeatRequest.TopicPartition.Body]:
@@ -77,10 +80,16 @@ class SimEpochMember(SimMember):
             self._refused(Errors(response.error_code), "beating in")
             return
         self.epoch = response.member_epoch
-        if response.assignment is not None:
-            found = response.assignment.topic_partitions
-            self._assigned({TopicPartition(self.topic_names[topic.topic_id or ZERO_UUID], p) for topic in found for p in topic.partitions})
+        if (assigned := self._assignment_in(response)) is not None:
+            self._assigned(assigned)
         self._heartbeat = self.later(HEARTBEAT_MS, self._beat)
+
+    def _assignment_in(self, response: Any) -> set[TopicPartition] | None:
+        """None if it has not changed."""
+        if response.assignment is None:
+            return None
+        found = response.assignment.topic_partitions
+        return {TopicPartition(self.topic_names[topic.topic_id or ZERO_UUID], p) for topic in found for p in topic.partitions}
 
     def _assigned(self, assigned: set[TopicPartition]) -> None:
         """Stop reading what is lost, commit it, and only then give it up; begin with what is new."""

@@ -29,6 +29,7 @@ from kafkalab.engine.simulation.invariants import Invariants
 from kafkalab.engine.simulation.ledger_judge import LAST_REPORTS_MS, check_ledger, keep_ledger
 from kafkalab.engine.simulation.nemesis import KINDS, Episode, plan
 from kafkalab.engine.simulation.recorder import record_world
+from kafkalab.engine.simulation.stream_thread import STANDBYS, SimStreamThread
 from kafkalab.engine.simulation.telemetry import TimedEvent
 from kafkalab.engine.simulation.transfers import TransferClients, start_transfers
 from kafkalab.engine.simulation.wide_faults import WIDE_KINDS, WideNemesis, plan_wide_faults
@@ -46,6 +47,8 @@ BASE_CONFIG: Final[Mapping[str, str]] = {
     # A broker gives up registering after this time, as in Kafka. In a run the quorum always comes back.
     "initial.broker.registration.timeout.ms": "600000",
 }
+MEMBER_KINDS: Final[Mapping[str, type[SimMember]]] = {"classic": SimMember, "consumer": SimEpochMember, "streams": SimStreamThread}
+"""By group protocol."""
 KILLS: Final = ("kill", "kill_controller", "kill_zookeeper", "power_loss", "power_loss_controller", "power_loss_zookeeper")
 SETTLE_WITHIN_MS: Final = 120_000.0
 READ_WITHIN_MS: Final = 60_000.0
@@ -64,7 +67,7 @@ class RunSettings:
     members: int = 2
     """Members of a consumer group."""
     group_protocol: str = "classic"
-    """Or ``consumer`` (KIP-848)."""
+    """One of :data:`MEMBER_KINDS`."""
     transactors: int | None = None
     """Transactional producers, with a topic of their own, which another client copies to a second one. By default half of the wide
     runs have one to three of them."""
@@ -172,6 +175,8 @@ def run_seed(
     started_s = time.perf_counter()
     rng = Random(f"{seed}/settings")
     config = {**(settings_of_seed(rng) if settings.varies_config else BASE_CONFIG), **settings.config}
+    if settings.group_protocol == "streams":
+        config = {**STANDBYS, **config}
     wide = Random(f"{seed}/wide")
     topics = extra_topics(wide, settings.kinds) if settings.is_wide else []
     if settings.is_wide:
@@ -283,7 +288,7 @@ def _run(
     for consumer in consumers:
         consumer.start()
     extras = [start_clients(world, topic, history) for topic in topics]
-    make_member = SimEpochMember if settings.group_protocol == "consumer" else SimMember
+    make_member = MEMBER_KINDS[settings.group_protocol]
     transfers = TransferClients()
     own_rng = world.rng("transfers")
     transactors = settings.transactors
