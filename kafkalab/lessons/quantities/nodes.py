@@ -51,6 +51,12 @@ def running_nodes(facts: Facts) -> Value:
     return sum(node.is_running for node in facts.snapshot.nodes)
 
 
+@quantity("down-node")
+def down_node(facts: Facts) -> Value:
+    """The first node that was stopped or killed, or has crashed."""
+    return min((node.node_id for node in facts.snapshot.nodes if node.state in ("stopped", "killed", "crashed")), default=None)
+
+
 @quantity("other-broker", "NODE [NUMBER]")
 def other_broker(facts: Facts, node_id: int, number: int = 1) -> Value:
     """The first, second … of the brokers besides one node."""
