@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib
 import threading
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
@@ -20,6 +21,8 @@ from kafkalab.ui.shell.lessons_focus import lessons_of
 
 if TYPE_CHECKING:
     from kafkalab.app.lesson_window import LessonWindow
+    from kafkalab.engine.telemetry.java import JavaKind
+    from kafkalab.lessons.lesson import Lesson
 
 PRELOAD_GAP_MS: Final = 150
 _SLOW_MODULES: Final = ("kafkalab.lessons.reader", "kafkalab.app.lesson_window")
@@ -44,19 +47,37 @@ class LessonHost(QObject):
         home.context.closing.connect(self._close)
 
     def start(self, entry: LessonEntry) -> bool:
-        """Open a lesson, in the place of the one that runs. False if its file is refused; the window says why."""
+        """Open a lesson, in the place of the one that runs.
+
+        False if it is not open yet: the window says why its file is refused, or first looks for Java and the jars.
+        """
         if self._is_closed:
             return False
         self._prepare()
-        before = self.current
-        replaced = self._home if before is None else before.window
         try:
             lesson = entry.read()
         except LessonError as error:
-            replaced.tell(tr_message(error.args[0]), error=True)
+            self._shown.tell(tr_message(error.args[0]), error=True)
+            return False
+        return self._open(entry, lesson, lesson.java_kinds)
+
+    @property
+    def _shown(self) -> MainWindow:
+        return self._home if self.current is None else self.current.window
+
+    def _open(self, entry: LessonEntry, lesson: Lesson, unchecked: Sequence[JavaKind]) -> bool:
+        if self._is_closed:
+            return False
+        if unchecked:
+            from kafkalab.ui.features.java.jars_dialog import with_java
+
+            # Later, for the reason of _LATER.
+            go_on = partial(QTimer.singleShot, 0, self, partial(self._open, entry, lesson, unchecked[1:]))
+            with_java(self._shown.context, unchecked[0], go_on)
             return False
         from kafkalab.app.lesson_window import LessonWindow
 
+        before, replaced = self.current, self._shown
         process, self._spare = self._spare, None
         opened = self.current = LessonWindow(entry, lesson, replaced, process)
         self._offer(opened.window.context)

@@ -32,6 +32,7 @@ def lesson(
     runs: Annotated[int, typer.Option(min=1, max=1000, help="With --check: how often each is played.")] = 1,
     verbose: Annotated[bool, typer.Option("--verbose", help="With --check: print what a learner would read.")] = False,
     language: Annotated[str, typer.Option(help="Of the lessons' texts: en or ko, or that of a teacher's translation.")] = "en",
+    download: Annotated[bool, typer.Option("--download", help="Fetch the jars of lessons with Java programs without asking.")] = False,
 ) -> None:
     """Learn Kafka on a real cluster. The window has the same lessons under Learn."""
     from kafkalab.lessons.errors import LessonError
@@ -49,13 +50,16 @@ def lesson(
 
             if mistakes := first_mistakes(entries):
                 _refuse(*mistakes)
-            is_done = check_lessons(entries, jobs=jobs, runs=runs, is_verbose=verbose, say=typer.echo)
+            is_done = check_lessons(entries, jobs=jobs, runs=runs, is_verbose=verbose, download=download, say=typer.echo)
         elif not names or _is_collection(names[0], entries[0]):
             _list(entries)
             return
         else:
+            from kafkalab.cli.lesson_check import what_java_lacks
             from kafkalab.cli.lesson_terminal import learn
 
+            if lack := what_java_lacks(entries[0].read(), download=download):
+                _refuse(lack)
             is_done = learn(entries[0], sys.stdin or (), typer.echo)
     except LessonError as e:
         _refuse(str(e))

@@ -34,13 +34,32 @@ def first_mistakes(entries: Sequence[LessonEntry]) -> list[str]:
     return mistakes
 
 
-def check_lessons(entries: Sequence[LessonEntry], *, jobs: int, runs: int, is_verbose: bool, say: Callable[[str], None]) -> bool:
-    """Play each lesson, and print a line for each run. Returns whether all have passed.
+def what_java_lacks(lesson: Lesson, *, download: bool) -> str:
+    """Why a lesson's Java programs cannot run; empty if they can, or if it has none. A terminal is asked before a download."""
+    for kind in lesson.java_kinds:
+        from kafkalab.tools.java_programs import provide_jars
+
+        try:
+            provide_jars(kind, download=download)
+        except HostError as e:
+            return str(e)
+    return ""
+
+
+def check_lessons(
+    entries: Sequence[LessonEntry], *, jobs: int, runs: int, is_verbose: bool, download: bool, say: Callable[[str], None]
+) -> bool:
+    """Play each lesson, and print a line for each run. Returns whether any could be played, and all of those have passed.
 
     :raises LessonError: for a mistake in a file, before a cluster is started.
     """
     lessons = [entry.read() for entry in entries]
     ending, width = threading.Event(), max(len(lesson.id) for lesson in lessons)
+    lacks = [what_java_lacks(lesson, download=download) for lesson in lessons]
+    for lesson, lack in zip(lessons, lacks, strict=True):
+        if lack:
+            say(one_line(f"{lesson.id:{width}}  not run: {lack}"))
+    lessons = [lesson for lesson, lack in zip(lessons, lacks, strict=True) if not lack]
 
     def play(lesson: Lesson) -> bool:
         began_s, outcome = time.monotonic(), "passed"
@@ -61,5 +80,5 @@ def check_lessons(entries: Sequence[LessonEntry], *, jobs: int, runs: int, is_ve
         finally:
             ending.set()
             pool.shutdown(cancel_futures=True)
-    say(f"{passed} of {len(lessons) * runs} runs passed.")
-    return passed == len(lessons) * runs
+    say(f"{passed} of {len(lessons) * runs} runs passed." + (f" Not run: {len(lacks) - len(lessons)}." if any(lacks) else ""))
+    return bool(lessons) and passed == len(lessons) * runs

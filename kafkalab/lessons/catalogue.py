@@ -28,6 +28,7 @@ PARTS: Final[Mapping[str, str]] = {
     "failure": translatable("Failure", "part of the course"),
     "controllers": translatable("Controllers"),
     "zookeeper": translatable("ZooKeeper"),
+    "java": translatable("Streams and Connect"),
     MYSTERIES: translatable("Mysteries"),
 }
 """The titles of the course's parts, in order."""

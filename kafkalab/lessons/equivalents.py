@@ -9,7 +9,8 @@ from kafkalab.engine.client import tool_lines
 from kafkalab.engine.cluster.command import Call
 from kafkalab.engine.cluster.commands import COMMANDS
 from kafkalab.engine.common.texts import one_line
-from kafkalab.lessons.client_code import client_code
+from kafkalab.lessons.client_code import ClientCode, client_code
+from kafkalab.lessons.java_orders import FILE_ORDERS
 from kafkalab.lessons.orders import CommandOrder, LessonOrder
 from kafkalab.lessons.readings import Situation
 
@@ -28,7 +29,7 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
                 tools += [tool_lines.command_line(words, situation.now.snapshot.bootstrap_servers) for words in _tools(call)] or [comment]
                 python.append(call.python)
             else:
-                code = client_code(call, situation.now)
+                code = ClientCode() if call.name in FILE_ORDERS else client_code(call, situation.now)
                 # A step may ask for the state of KafkaLab's own program, which a tool does not change.
                 tools += [code.tools] if call.name == "write" and code.tools else [comment, code.tools]
                 python.append(code.python or comment)

@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from kafkalab.engine.cluster.options import ClusterOptions
+from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.lessons.conditions import Condition
+from kafkalab.lessons.java_orders import KINDS_BY_VERB
 from kafkalab.lessons.orders import CommandOrder, LessonOrder
 from kafkalab.lessons.readings import Phrase, Situation
 from kafkalab.lessons.text import Paragraph, Text, TextSpan
@@ -95,3 +97,10 @@ class Lesson:
     @property
     def title(self) -> str:
         return self.head.title
+
+    @property
+    def java_kinds(self) -> list[JavaKind]:
+        """The Java programs that its orders start."""
+        orders = (order for step in (self.head, *self.steps) for order in (*step.prepare, *step.do, *step.test))
+        verbs = {str(order.words[0]) for order in orders if isinstance(order, CommandOrder)}
+        return [kind for verb, kind in KINDS_BY_VERB.items() if verb in verbs]

@@ -8,12 +8,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from kafkalab.engine.cluster.command import Call, Kind, commands_of
+from kafkalab.engine.cluster.command import Call, Kind
 from kafkalab.engine.cluster.commands import COMMANDS
-from kafkalab.engine.cluster.java_commands import JavaCommands
 from kafkalab.engine.common.texts import translatable
 from kafkalab.lessons.conditions import Condition, read_condition
 from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.java_orders import FILE_ORDERS, check_java_order
 from kafkalab.lessons.readings import NEW, NONE, LessonReading, Phrase, Situation, read_reading, read_words
 from kafkalab.lessons.settings import check_broker_settings, check_topic_settings
 from kafkalab.lessons.typography import check_quotes
@@ -21,9 +21,7 @@ from kafkalab.workload.orders import CLIENT_ORDERS, check_client_order
 
 SECONDS_MAX: Final = 600
 NUMBER_MAX: Final = 1e12
-_OF_JAVA: Final = commands_of(JavaCommands)
-"""Their settings name files, addresses and code, so a lesson could reach beyond its own cluster."""
-_BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values()) if command.name not in _OF_JAVA}
+_BY_VERB: Final = {command.verb: command for command in (*COMMANDS.values(), *CLIENT_ORDERS.values(), *FILE_ORDERS.values())}
 _NAME: Final = re.compile(r"[a-z][a-z0-9_-]*")
 
 
@@ -118,4 +116,6 @@ def _read_call(words: Sequence[str], *, checks_values: bool) -> Call:
         check_broker_settings(call.values["config"])
     elif call.name in ("create_topic", "alter_topic"):
         check_topic_settings(call.values["config"] or {}, checks_values=checks_values)
+    else:
+        check_java_order(call)
     return call

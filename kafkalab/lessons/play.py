@@ -17,6 +17,7 @@ from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.lessons.conditions import Condition
 from kafkalab.lessons.equivalents import equivalents
 from kafkalab.lessons.facts import ClusterObserver, Facts
+from kafkalab.lessons.java_orders import FILE_ORDERS, FileOrders
 from kafkalab.lessons.lesson import Countdown, Lesson, LessonStep, Surprise, fill
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, RememberOrder, WaitOrder, read_order
 from kafkalab.lessons.quantities import Value
@@ -293,10 +294,15 @@ class LessonPlay:
                 self._look()
                 try:
                     call = order.call(self.situation)
-                    call.carry_out(ClientOrders(self._stage.roster) if call.name in CLIENT_ORDERS else self._stage.cluster)
+                    call.carry_out(self._receiver_of(call.name))
                 except (HostError, ValueError) as e:
                     if not order.may_fail:
                         raise HostError(joined((order.text(self.situation), e), ": ")) from None
+
+    def _receiver_of(self, command: str) -> object:
+        if command in CLIENT_ORDERS:
+            return ClientOrders(self._stage.roster)
+        return FileOrders(self._now) if command in FILE_ORDERS else self._stage.cluster
 
     def _wait(self, conditions: Sequence[Condition], timeout_s: float) -> bool:
         deadline_s = self._now.at_s + timeout_s

@@ -11,6 +11,7 @@ from kafkalab.engine.common.texts import translatable
 
 PAGES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("map", "failover", "quorum", "metadata-log", "migration", "cluster-settings", "topics"), ""),
+    **dict.fromkeys(("java", "connectors", "workers", "connect-history"), ""),
     "zookeeper": "[FILTER…]",
     "node": "ID",
     "log": "TOPIC [PARTITION]",
@@ -18,7 +19,7 @@ PAGES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("clients", "groups", "transactions", "errors", "connections", "rules", "held", "findings"), ""),
     "programs": "[NAME]",
     **dict.fromkeys(("client", "client-requests", "client-connections", "client-errors"), "CLIENT_ID"),
-    **dict.fromkeys(("position", "members", "rebalances", "group-ledger"), "GROUP"),
+    **dict.fromkeys(("position", "members", "rebalances", "group-ledger", "topology"), "GROUP"),
     "requests": "[FILTER…]",
 }
 CONTROLS: Final[Mapping[str, str]] = {
@@ -28,7 +29,7 @@ CONTROLS: Final[Mapping[str, str]] = {
     **dict.fromkeys(("elect-leaders", "roll", "clean", "add-producer", "add-consumer", "reset-offsets", "add-rule", "break"), ""),
     **dict.fromkeys(("start-program", "stop-program", "crash-program", "program-settings", "duplicate-program"), "NAME"),
     **dict.fromkeys(("address", "connect", "palette", "timeline", "field", "segments", "why"), ""),
-    **dict.fromkeys(("migrate", "roll-back"), ""),
+    **dict.fromkeys(("migrate", "roll-back", "start-connect", "start-word-count", "new-connector"), ""),
     "setting": "NAME",
     "tab": "PAGE",
 }

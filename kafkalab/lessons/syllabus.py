@@ -13,6 +13,7 @@ COURSE: Final[Mapping[str, tuple[str, ...]]] = {
     "failure": ("replicas", "failover", "lose-a-record", "write-twice", "exactly-once"),
     "controllers": ("start-order", "quorum"),
     "zookeeper": ("zookeeper-controller", "zookeeper-cut-off", "zookeeper-or-kraft", "migration"),
+    "java": ("word-count", "connect"),
 }
 """The lessons of each part, in order."""
 COURSE_IDS: Final = tuple(lesson_id for ids in COURSE.values() for lesson_id in ids)

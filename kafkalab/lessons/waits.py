@@ -9,6 +9,7 @@ import math
 from collections.abc import Collection, Sequence
 from typing import Final
 
+from kafkalab.lessons.java_orders import KINDS_BY_VERB
 from kafkalab.lessons.lesson import Lesson, LessonStep
 from kafkalab.lessons.orders import CommandOrder, LessonOrder, WaitOrder
 
@@ -41,6 +42,8 @@ def _long_wait(lesson: Lesson, step: LessonStep) -> str:
         return f"it waits for {long_session}, which is over {PATIENCE_S} s"
     if _gives(step.do, ["crash-program"]) and _awaits(step, _AFTER_EVICTION):
         return "it waits for the session of a crashed consumer"
+    if _gives(step.do, [*KINDS_BY_VERB, "restart-java"]):
+        return "it waits for a Java program to start"
     return ""
 
 

@@ -1,6 +1,6 @@
 """The vocabulary of conditions and of the numbers in texts, by subject. resources/manual/writing-lessons.md has a row for each."""
 
-from kafkalab.lessons.quantities import activity, groups, ledger, links, logs, nodes, programs, quorum, records, topics, zookeeper
+from kafkalab.lessons.quantities import activity, groups, java, ledger, links, logs, nodes, programs, quorum, records, topics, zookeeper
 from kafkalab.lessons.quantities.table import QUANTITIES, Quantity, Value
 
 __all__ = [
@@ -9,6 +9,7 @@ __all__ = [
     "Value",
     "activity",
     "groups",
+    "java",
     "ledger",
     "links",
     "logs",

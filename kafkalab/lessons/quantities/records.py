@@ -39,6 +39,7 @@ _FIELDS: Final[Mapping[str, Callable[[ListedRecord], Value]]] = {
     "offset": lambda one: one.offset,
     "key": lambda one: _text(one.key),
     "value": lambda one: _text(one.value),
+    "value-long": lambda one: int.from_bytes(one.value, signed=True) if one.value and len(one.value) == 8 else None,
     "key-size": lambda one: _size(one.key),
     "value-size": lambda one: _size(one.value),
     "timestamp-type": lambda one: "LogAppendTime" if one.batch and one.batch.is_log_append_time else "CreateTime",

@@ -13,6 +13,8 @@ from typer.testing import CliRunner
 from kafkalab.cli import commands, lesson_terminal
 from kafkalab.lessons import progress
 from kafkalab.lessons.catalogue import course, entry_of
+from kafkalab.lessons.syllabus import COURSE
+from tests.support.fakes.java import java_machine
 from tests.support.lessons import EXAMPLE, PlayedCluster, lesson_file
 from tests.support.waiting import WAIT_S, wait_for
 
@@ -69,10 +71,28 @@ def test_the_terminal_takes_what_it_has_shown_and_says_what_is_next(tmp_path, mo
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize("name", [entry.id for entry in course()])
+@pytest.mark.parametrize("name", [entry.id for entry in course() if entry.part != "java"])
 def test_each_lesson_of_the_course_passes_its_check(name):
     result = lesson("--check", name)
     assert result.exit_code == 0, result.output
+
+
+@pytest.mark.oracle
+@pytest.mark.parametrize("name", COURSE["java"])
+def test_each_lesson_with_java_passes_its_check(name):
+    result = lesson("--check", name, "--download")
+    if "not run" in result.output:
+        pytest.skip(result.output)
+    assert result.exit_code == 0, result.output
+
+
+def test_a_lesson_says_what_it_needs_of_java_before_a_cluster_starts(tmp_path):
+    with java_machine(tmp_path) as machine:
+        result = lesson("connect")
+        assert result.exit_code == 2 and "Allow that with --download" in result.output and machine.asked == []
+        machine.install_java("11.0.2")
+        result = lesson("--check", "java", "--download")
+        assert result.exit_code == 1 and result.output.count("too old") == 2 and "Not run: 2." in result.output
 
 
 @pytest.mark.thorough

@@ -7,7 +7,7 @@ from typing import Final, Protocol, cast
 
 from kafkalab.ui.bridge.programs import Programs
 from kafkalab.ui.model.client_entries import client_entries
-from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.links import CONNECT, Link
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.log_focus import show_log
 from kafkalab.ui.shell.requests_focus import REQUESTS, show_requests
@@ -21,6 +21,7 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "metadata-log": (CLUSTER, "metadata_log"),
     "zookeeper": (CLUSTER, "zookeeper"),
     "migration": (CLUSTER, "migration"),
+    "java": (CLUSTER, "java"),
     "cluster-settings": (CLUSTER, "settings"),
     "node": (NODE, "details"),
     "topics": (TOPICS, "all"),
@@ -43,6 +44,10 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "members": (GROUP, "members"),
     "rebalances": (GROUP, "rebalances"),
     "group-ledger": (GROUP, "ledger"),
+    "topology": (GROUP, "topology"),
+    "connectors": (CONNECT, "connectors"),
+    "workers": (CONNECT, "workers"),
+    "connect-history": (CONNECT, "history"),
     "requests": (REQUESTS, "all"),
     "rules": ("Rules", "all"),
     "held": ("Held", "all"),

@@ -184,16 +184,22 @@ def test_every_word_for_a_page_or_control_leads_somewhere(window: MainWindow, tm
     def words(word: str, usage: str) -> list[str]:
         return [word, *(names[one] for one in usage.split() if one in names)]
 
-    # This cluster has no ensemble, so it lacks these tabs and their buttons.
-    of_zookeeper = {"zookeeper", "migration", "migrate", "roll-back"}
+    # This cluster has no ensemble and no Java program, so it lacks these tabs and their buttons.
+    absent = {"zookeeper", "migration", "migrate", "roll-back", "java", "topology"}
     for word, usage in PAGES.items():
-        if word in of_zookeeper:
+        if word in absent:
             continue
         assert show_sight(context, words(word, usage)) and (window.stage.current, window.stage.tab.key) == TABS[word]
     assert not show_sight(context, ["log", "absent"]) and not show_sight(context, ["node", "none"])
-    pages = {"setting": "topic-settings", "field": "topics", "reset-offsets": "position", "break": "position"}
+    pages = {
+        "setting": "topic-settings",
+        "field": "topics",
+        "reset-offsets": "position",
+        "break": "position",
+        "new-connector": "connectors",
+    }
     for word, usage in CONTROLS.items():
-        if word in of_zookeeper:
+        if word in absent:
             continue
         page = "programs" if "program" in word else pages.get(word, "log")
         show_sight(context, words(page, PAGES[page].replace("[PARTITION]", "")))

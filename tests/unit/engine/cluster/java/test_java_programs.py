@@ -18,7 +18,6 @@ import pytest
 from kafkalab import HostError, Lab
 from kafkalab.engine.cluster.commands import parse_order
 from kafkalab.engine.common.passwords import MASK
-from kafkalab.lessons.orders import read_order
 from kafkalab.tools import launch
 from tests.support.fakes.java import JavaMachine
 from tests.support.waiting import wait_for
@@ -112,12 +111,6 @@ def test_a_word_count_gets_its_topics_and_fails_when_its_threads_have_died(lab: 
     wait_for(lambda: {"streams-plaintext-input", "streams-wordcount-output"} <= set(lab.describe().topics), "the topics")
     with pytest.raises(HostError, match="word-count-2 has stopped processing"):
         lab.start_word_count({"play": "ERROR"})
-
-
-def test_a_lesson_cannot_command_java_programs() -> None:
-    for order in ("start-connect download", "start-word-count", "create-connector a file=b"):
-        with pytest.raises(ValueError, match=order.split()[0]):
-            read_order(order, set())
 
 
 @pytest.mark.parametrize("end", ["SIGKILL", pytest.param("SIGTERM", marks=pytest.mark.thorough)])

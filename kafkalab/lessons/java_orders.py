@@ -1,0 +1,90 @@
+"""What a lesson may tell Java programs. It chooses among listed values, so it names no folder, address or code, and allows no download."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from typing import Annotated, Final
+
+from kafkalab.engine.cluster.command import Call, command, commands_of
+from kafkalab.engine.cluster.errors import HostError
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.telemetry.java import JavaKind, JavaProgram
+from kafkalab.lessons.facts import Facts
+
+KINDS_BY_VERB: Final = {"start-connect": JavaKind.CONNECT, "start-word-count": JavaKind.WORD_COUNT}
+FILES: Final = ("test.txt", "test.sink.txt", "copy.txt")
+"""In the workers' folder, which is inside the lesson's own. The first two are those of Kafka's quickstart and of the window's form."""
+LINES_MAX: Final = 10_000
+LessonFile = Annotated[str, FILES]
+_NUMBER, _NAMES = "[0-9]{1,9}", "[A-Za-z0-9._,-]+"
+_SESSION: Final = ("session.timeout.ms", "consumer.session.timeout.ms", "consumer.heartbeat.interval.ms")
+_SETTINGS: Final = {
+    "start_connect": dict.fromkeys(("offset.flush.interval.ms", "scheduled.rebalance.max.delay.ms", *_SESSION), _NUMBER),
+    "start_word_count": {
+        **dict.fromkeys(("commit.interval.ms", "num.standby.replicas", "num.stream.threads", *_SESSION), _NUMBER),
+        "restore.consumer.max.partition.fetch.bytes": _NUMBER,
+        "group.protocol": "classic|streams",
+        "processing.guarantee": "at_least_once|exactly_once_v2",
+    },
+    "create_connector": {
+        "connector.class": "FileStreamSource|FileStreamSink",
+        "file": "|".join(map(re.escape, FILES)),
+        "topic": _NAMES,
+        "topics": _NAMES,
+    },
+}
+"""The form of each allowed setting, by command."""
+
+
+def check_java_order(order: Call) -> None:
+    """:raises ValueError: for an argument or a setting that a lesson may not give. Other commands pass."""
+    if (forms := _SETTINGS.get(order.name)) is None:
+        return
+    values = order.values
+    # A file connector without a file would use the worker's standard input or output.
+    config = {**({"file": ""} if "file" in forms else {}), **(values["config"] or {})}
+    refused = [name for name in order.named if name not in ("config", "connector", "program", "timeout")]
+    refused += [name for name, value in config.items() if name not in forms or not re.fullmatch(forms[name], str(value))]
+    if "file" in refused and "file" in forms:
+        raise ValueError(translatable("Write this as: {usage}").format(usage=f"file={'/'.join(FILES)}"))
+    if not re.fullmatch(_NAMES, values.get("connector", "-")):
+        refused.append("name")
+    if refused:
+        raise ValueError(translatable("A lesson cannot set {setting}: it could reach beyond its own cluster.").format(setting=refused[0]))
+
+
+def path_of(facts: Facts, file: str) -> Path | None:
+    """Where the workers have one of :data:`FILES`; None before the first worker."""
+    folder = next((level.folder for level in facts.levels.values() if isinstance(level, JavaProgram) and level.folder), None)
+    return None if folder is None or file not in FILES else Path(folder, file)
+
+
+def lines_in(path: Path) -> int:
+    """How many whole lines a file has; 0 if it is missing."""
+    try:
+        return path.read_bytes().count(b"\n")
+    except OSError:
+        return 0
+
+
+class FileOrders:
+    """Each order raises :class:`HostError` if it fails."""
+
+    def __init__(self, facts: Facts) -> None:
+        self._facts = facts
+
+    @command(translatable("Append lines to {file}"), title=translatable("Append lines"), tip=translatable("Each line has its number."))
+    def append_lines(self, file: LessonFile, count: int) -> None:
+        """Append lines such as ``line 7``."""
+        if (path := path_of(self._facts, file)) is None:
+            raise HostError(translatable("No Connect worker is running. Start one first."))
+        first = lines_in(path) + 1
+        try:
+            with path.open("ab") as lines:
+                lines.write(b"".join(b"line %d\n" % number for number in range(first, first + min(count, LINES_MAX))))
+        except OSError as e:
+            raise HostError(str(e)) from e
+
+
+FILE_ORDERS: Final = commands_of(FileOrders)

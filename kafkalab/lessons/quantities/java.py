@@ -1,0 +1,38 @@
+"""Quantities of Connect workers, of their files, and of word counts."""
+
+from __future__ import annotations
+
+from kafkalab.engine.telemetry.java import JavaProgram, JavaProgramKey, JavaState
+from kafkalab.lessons.errors import unknown_word
+from kafkalab.lessons.facts import Facts
+from kafkalab.lessons.java_orders import FILES, lines_in, path_of
+from kafkalab.lessons.quantities.table import Value, quantity
+
+
+@quantity("java-state", "NAME", words=[state.value for state in JavaState])
+def java_state(facts: Facts, name: str) -> Value:
+    """The state of a Java program's process."""
+    return program.state.value if isinstance(program := facts.levels.get(JavaProgramKey(name)), JavaProgram) else None
+
+
+@quantity("running-java")
+def running_java(facts: Facts) -> Value:
+    """How many Java programs are ready."""
+    return sum(isinstance(level, JavaProgram) and level.state is JavaState.RUNNING for level in facts.levels.values())
+
+
+def _check_file(file: str) -> None:
+    if file not in FILES:
+        raise unknown_word(file, FILES)
+
+
+@quantity("file-path", "FILE", check=_check_file)
+def file_path(facts: Facts, file: str) -> Value:
+    """Where a file of the workers is."""
+    return None if (path := path_of(facts, file)) is None else str(path)
+
+
+@quantity("file-lines", "FILE", check=_check_file)
+def file_lines(facts: Facts, file: str) -> Value:
+    """How many lines a file of the workers has now, whatever the moment of the facts."""
+    return None if (path := path_of(facts, file)) is None else lines_in(path)
