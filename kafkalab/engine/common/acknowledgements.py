@@ -1,0 +1,17 @@
+"""What a share consumer says of a record that it holds (KIP-932)."""
+
+from __future__ import annotations
+
+from enum import IntEnum
+
+
+class AcknowledgeType(IntEnum):
+    """The values on the wire."""
+
+    GAP = 0
+    """The offset has no record."""
+    ACCEPT = 1
+    RELEASE = 2
+    REJECT = 3
+    RENEW = 4
+    """The lock begins again (KIP-1222)."""
