@@ -10,7 +10,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.faults.api_errors import errors_of
 from kafkalab.engine.faults.subjects import conditions_of
-from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS, ONLY_ON_ZOOKEEPER, ApiKey
 from kafkalab.engine.protocol.names import UnknownName, api_named, error_named, nearest
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 from kafkalab.engine.telemetry.rules import Effect, Rule
@@ -131,6 +131,8 @@ def _check_values(rule: Rule) -> None:
 
 def _check_api(key: ApiKey, rule: Rule) -> None:
     spec = API_SPECS[key]
+    if key in ONLY_ON_ZOOKEEPER:
+        raise InvalidRule(translatable("Rules do not apply to {api}. Break the link to the controller instead.").format(api=spec.name))
     if key not in APIS:
         text = translatable("Rules do not apply to logins.") if key in _LOGIN else translatable("KafkaLab does not serve {api}.")
         raise InvalidRule(text.format(api=spec.name))
