@@ -1,4 +1,4 @@
-"""Whether a broker serves the group protocols ``consumer`` and ``streams``, which need a setting and a feature level each."""
+"""Whether a broker serves the group protocols ``consumer`` and ``streams``, by a setting and a feature level, and ``share``, by a level."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
 
-_FEATURES: Final = {"consumer": "group.version", "streams": "streams.version"}
+_FEATURES: Final = {"consumer": "group.version", "streams": "streams.version", "share": "share.version"}
 
 
 def why_disabled(services: BrokerServices, ctx: RequestContext, protocol: str) -> str:
     """Why this broker does not serve a protocol, with the remedy; empty if it does."""
-    if protocol not in services.config.get_list("group.coordinator.rebalance.protocols"):
+    if protocol != "share" and protocol not in services.config.get_list("group.coordinator.rebalance.protocols"):
         text = translatable(
             "The broker's group.coordinator.rebalance.protocols does not include {protocol}. Add it, and restart the broker."
         )

@@ -12,10 +12,10 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.releases import KafkaRelease
 
 PEER: Final = re.compile(
-    r"(?:broker|controller)-(\d+)-(?:fetcher-\d+|transactions|verification|alter-partition|forwarding|shutdown|pusher)"
+    r"(?:broker|controller)-(\d+)-(?:fetcher-\d+|transactions|verification|share-state|dead-letters|alter-partition|forwarding|shutdown|pusher)"
 )
-"""The client ids of brokers that follow partitions, write markers and verify transactions; on ZooKeeper also those between
-brokers and their controller."""
+"""The client ids of brokers that follow partitions, write markers, verify transactions and store the states of share groups;
+on ZooKeeper also those between brokers and their controller."""
 
 
 def release_for(release: KafkaRelease | None, client_id: str) -> KafkaRelease | None:

@@ -21,6 +21,8 @@ from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.coordinator.group import GroupCoordinator
+from kafkalab.engine.coordinator.share.client import ShareStateClient
+from kafkalab.engine.coordinator.share.service import ShareCoordinator
 from kafkalab.engine.coordinator.transaction import TransactionCoordinator
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import API_SPECS
@@ -72,6 +74,8 @@ class BrokerServices:
     image: MetadataImage
     replica_manager: ReplicaManager
     group_coordinator: GroupCoordinator
+    share_coordinator: ShareCoordinator
+    share_state: ShareStateClient
     transactions: TransactionCoordinator
     verifier: TransactionVerifier
     controller_channel: ControllerChannel

@@ -13,7 +13,7 @@ from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import INTERNAL_TOPICS, OFFSETS_TOPIC, TRANSACTIONS_TOPIC
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.metadata.image import MetadataImage
@@ -32,6 +32,7 @@ _REPLICATION_FACTOR: Final = "default.replication.factor"
 _REPLICATION_FACTORS: Final = {
     OFFSETS_TOPIC: "offsets.topic.replication.factor",
     TRANSACTIONS_TOPIC: "transaction.state.log.replication.factor",
+    SHARE_GROUP_STATE_TOPIC: "share.coordinator.state.topic.replication.factor",
 }
 
 
@@ -52,15 +53,8 @@ class TopicCreation:
         """The cause of the last failure by topic, oldest first."""
 
     def create(self, names: Iterable[str]) -> None:
-        """Request topics with this broker's defaults.
-
-        Internal topics whose coordinators are not implemented are ignored.
-        """
-        wanted = [
-            name
-            for name in dict.fromkeys(names)
-            if name not in self._asked and (name in _REPLICATION_FACTORS or name not in INTERNAL_TOPICS)
-        ]
+        """Request topics with this broker's defaults."""
+        wanted = [name for name in dict.fromkeys(names) if name not in self._asked]
         if not wanted:
             return
         self._asked.update(wanted)
@@ -113,6 +107,15 @@ class TopicCreation:
                 "segment.bytes": str(config.get_int("offsets.topic.segment.bytes")),
             }
             partitions = config.get_int("offsets.topic.num.partitions")
+        elif name == SHARE_GROUP_STATE_TOPIC:
+            configs = {
+                "cleanup.policy": "delete",
+                "compression.type": "producer",
+                "min.insync.replicas": str(config.get_int("share.coordinator.state.topic.min.isr")),
+                "retention.ms": "-1",
+                "segment.bytes": str(config.get_int("share.coordinator.state.topic.segment.bytes")),
+            }
+            partitions = config.get_int("share.coordinator.state.topic.num.partitions")
         else:
             configs = {
                 "cleanup.policy": "compact",

@@ -26,23 +26,17 @@ SUPPORTED_FEATURES: Final[Mapping[str, tuple[int, int]]] = MappingProxyType(
     }
 )
 """(lowest, highest) supported level of each feature."""
-NOT_SERVED: Final = frozenset({"share.version"})
-"""Features whose protocols are not implemented. Their levels are accepted all the same, because nodes of Apache Kafka in
-the cluster may implement them."""
 FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
     {
         "eligible.leader.replicas.version": 1,
         "group.version": 1,
         METADATA_VERSION_FEATURE: METADATA_VERSION,
+        "share.version": 1,
         "streams.version": 1,
         "transaction.version": 2,
     }
 )
-"""The levels of a new cluster.
-
-Features whose protocols are not implemented are left out. Directories formatted by Apache Kafka enable them all.
-KafkaLab's nodes start on those too; requests of these protocols are refused one by one.
-"""
+"""The levels of a new cluster."""
 
 _DEFAULT_SINCE: Final[Mapping[str, tuple[tuple[int, int], ...]]] = MappingProxyType(
     {

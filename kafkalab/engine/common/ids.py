@@ -21,8 +21,6 @@ OWN_TOPIC_PREFIX: Final = "__kafkalab"
 INTERNAL_TOPICS: Final = frozenset({OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC})
 
 _RESERVED_UUID_COUNT: Final = 100
-_OWN_UUID_VERSION: Final = 8
-"""RFC 9562 leaves this version to applications; Java's random ids have version 4."""
 
 
 class TopicPartition(NamedTuple):
@@ -63,13 +61,3 @@ def random_uuid(rng: Random) -> uuid.UUID:
         value = uuid.UUID(int=rng.getrandbits(128), version=4)
         if value.int >= _RESERVED_UUID_COUNT and not uuid_to_text(value).startswith("-"):
             return value
-
-
-def own_incarnation_id(rng: Random) -> uuid.UUID:
-    """A random incarnation id that tells the other nodes that this one is KafkaLab's and not Apache Kafka's."""
-    return uuid.UUID(int=random_uuid(rng).int & ~(0xF << 76) | _OWN_UUID_VERSION << 76)
-
-
-def is_own_incarnation(value: uuid.UUID) -> bool:
-    """Whether a node that registered with this incarnation id is KafkaLab's."""
-    return value.version == _OWN_UUID_VERSION

@@ -31,7 +31,7 @@ SUBJECT_LISTS: Final = {
 SUBJECT_IDS: Final = {"group_id": "group", "transactional_id": "transactional_id", "v3_and_below_transactional_id": "transactional_id"}
 KEY_TYPES: Final = {0: "group", 1: "transactional_id"}
 RESOURCE_TYPES: Final = {2: "topic", 32: "group"}
-_ONLY_OF_GROUP: Final = (ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.STREAMS_GROUP_HEARTBEAT)
+_ONLY_OF_GROUP: Final = (ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.SHARE_GROUP_HEARTBEAT, ApiKey.STREAMS_GROUP_HEARTBEAT)
 """They list topics and partitions only when those change."""
 
 

@@ -395,6 +395,21 @@ class ReplicaManager:
             result.operation = operation
             partition.deletions.results.append(result)
 
+    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+        """For a coordinator: a function that deletes the records that are committed now, if this broker still leads the partition."""
+        partition = self.partition_or_raise(tp)
+        offset = partition.high_watermark
+
+        def delete() -> None:
+            try:
+                delete_records(partition, offset)
+            except ApiError as e:
+                log.info("%s is not pruned: %s", tp, e)
+            except DISK_ERRORS as e:
+                self.storage_failed(partition, e)
+
+        return delete
+
     # --- offsets ---------------------------------------------------------------------------------
 
     def find_offset(

@@ -17,9 +17,12 @@ from kafkalab.engine.broker.services import BrokerServices
 from kafkalab.engine.broker.topic_creation import TopicCreation
 from kafkalab.engine.broker.transaction_verifier import TransactionVerifier
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC, TopicPartition
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group import GroupCoordinator
+from kafkalab.engine.coordinator.runtime import CoordinatorRuntime
+from kafkalab.engine.coordinator.share.client import ShareStateClient
+from kafkalab.engine.coordinator.share.service import ShareCoordinator
 from kafkalab.engine.coordinator.transaction import TransactionCoordinator
 from kafkalab.engine.log.compaction.cleaner import CleanerConfig
 from kafkalab.engine.log.manager.manager import LogManager
@@ -90,6 +93,26 @@ class BrokerCores:
             network=connections.network(f"{name}-transactions", address_of),
             next_producer_id=producer_ids.next,
         )
+        self.share_coordinator = ShareCoordinator(
+            node_id=spec.node_id,
+            config=config,
+            clock=clock,
+            sink=sink,
+            image=image,
+            log=self.replica_manager.appender,
+            pruner=self.replica_manager,
+        )
+        topic_creation = TopicCreation(forwarding, config, image, node_id=spec.node_id, clock=clock, sink=sink)
+        self.share_state = ShareStateClient(
+            self.share_coordinator,
+            connections.network(f"{name}-share-state", address_of),
+            topic_creation.create,
+            node_id=spec.node_id,
+            config=config,
+            clock=clock,
+            image=image,
+        )
+        self.replica_manager.add_leadership_listener(_CoordinatorLeadership(SHARE_GROUP_STATE_TOPIC, self.share_coordinator.runtime))
         self.replica_manager.add_leadership_listener(_CoordinatorLeadership(OFFSETS_TOPIC, self.group_coordinator))
         self.replica_manager.add_leadership_listener(_CoordinatorLeadership(TRANSACTIONS_TOPIC, self.transactions))
         self.lifecycle = membership.join(logs, self.replica_manager)
@@ -107,6 +130,8 @@ class BrokerCores:
             image=image,
             replica_manager=self.replica_manager,
             group_coordinator=self.group_coordinator,
+            share_coordinator=self.share_coordinator,
+            share_state=self.share_state,
             transactions=self.transactions,
             verifier=TransactionVerifier(
                 config=config,
@@ -118,7 +143,7 @@ class BrokerCores:
             ),
             controller_channel=forwarding,
             producer_ids=producer_ids,
-            topic_creation=TopicCreation(forwarding, config, image, node_id=spec.node_id, clock=clock, sink=sink),
+            topic_creation=topic_creation,
             client_metrics=self._client_metrics,
             authorizer=self._authorizer,
         )
@@ -163,6 +188,8 @@ class BrokerCores:
         self.lifecycle.close()
         self.group_coordinator.shutdown()
         self.transactions.shutdown()
+        self.share_state.close()
+        self.share_coordinator.runtime.close()
         self.replica_manager.shutdown()
 
     def record_bytes(self) -> tuple[int, int]:
@@ -182,6 +209,7 @@ class BrokerCores:
         self.replica_manager.apply(delta, image)
         self.group_coordinator.on_image(delta, image)
         self.transactions.on_image(delta)
+        self.share_coordinator.on_image(delta)
         self._throttling.publish(delta, image)
         self._client_metrics.publish(delta, image)
         self.lifecycle.publish(delta, image)
@@ -230,7 +258,7 @@ class BrokerCores:
 class _CoordinatorLeadership:
     """Tells a coordinator which partitions of its topic this broker leads."""
 
-    def __init__(self, topic: str, coordinator: GroupCoordinator | TransactionCoordinator) -> None:
+    def __init__(self, topic: str, coordinator: GroupCoordinator | TransactionCoordinator | CoordinatorRuntime[Any]) -> None:
         self._topic = topic
         self._coordinator = coordinator
 

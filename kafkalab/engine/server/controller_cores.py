@@ -15,7 +15,7 @@ from kafkalab.engine.broker.quotas.throttling import Throttling
 from kafkalab.engine.broker.router import Router
 from kafkalab.engine.broker.services import ControllerServices
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
-from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
@@ -71,7 +71,7 @@ class ControllerCores:
             file_names=context.machine.file_names(metadata_dir),
             is_migrating=is_migrating,
         )
-        self._incarnation_id = own_incarnation_id(rng)
+        self._incarnation_id = random_uuid(rng)
         authorizer = authorizer_of(config, lambda: self._is_caught_up(raft))
         if authorizer is not None:
             # Before the controller, whose next plan reads the entries from it.

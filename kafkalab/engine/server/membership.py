@@ -12,7 +12,7 @@ from kafkalab.engine.broker.handlers import handlers_of
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle
 from kafkalab.engine.broker.router import Forward, Router
 from kafkalab.engine.broker.services import BrokerServices
-from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.log.manager.manager import LogManager
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
@@ -92,7 +92,7 @@ class QuorumMembership:
         self._lifecycle = BrokerLifecycle(
             node_id=spec.node_id,
             cluster_id=spec.cluster_id,
-            incarnation_id=own_incarnation_id(context.machine.rng),
+            incarnation_id=random_uuid(context.machine.rng),
             directories=logs.directories,
             previous_broker_epoch=logs.clean_shutdown_epoch,
             listeners={endpoint.name: endpoint.advertised for endpoint in spec.broker_endpoints if endpoint.advertised is not None},

@@ -29,7 +29,7 @@ LOST_GRACE_MS: Final = 1_500.0
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 _NODE_CLIENT_ID: Final = re.compile(r"(?:raft-client|broker|controller)-(\d+)\b")
 _BROKER_CLIENT_ID: Final = re.compile(
-    r"(?:broker|controller)-\d+-(?:fetcher-\d+|transactions|verification|alter-partition|forwarding|shutdown|pusher)"
+    r"(?:broker|controller)-\d+-(?:fetcher-\d+|transactions|verification|share-state|dead-letters|alter-partition|forwarding|shutdown|pusher)"
 )
 WRITER_WINDOW_MS: Final = 2_000.0
 """A client that produced this shortly before a broker went away was writing: connections close before a kill is reported."""

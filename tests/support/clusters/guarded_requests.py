@@ -66,6 +66,7 @@ PARTITION: Final = {
 MEMBER: Final = {"group_id": "open-none", "member_id": "m", "protocol_type": "consumer", "protocol_name": "range"}
 PRODUCER: Final[Mapping[str, Any]] = {"transactional_id": "open-none", "producer_id": 77, "group_id": "open", "transaction_timeout": -5}
 WITH_OPERATIONS: Final[Mapping[str, Any]] = {f"include_{what}authorized_operations": True for what in ("", "topic_", "cluster_")}
+_NO_STATE: Final = {"group_id": "open", "topics": [{"partitions": [{"partition": 0}]}]}
 OF_NODES: Final = (
     *(K.VOTE, K.BEGIN_QUORUM_EPOCH, K.END_QUORUM_EPOCH, K.FETCH, K.FETCH_SNAPSHOT, K.UPDATE_RAFT_VOTER, K.ENVELOPE, K.ALTER_PARTITION),
     *(K.BROKER_REGISTRATION, K.BROKER_HEARTBEAT, K.CONTROLLER_REGISTRATION, K.ALLOCATE_PRODUCER_IDS, K.ASSIGN_REPLICAS_TO_DIRS),
@@ -98,6 +99,14 @@ _OF_BROKERS: Final = (
     *(Case(key, "All Read", MEMBER) for key in (K.JOIN_GROUP, K.SYNC_GROUP, K.HEARTBEAT, K.LEAVE_GROUP)),
     Case(K.CONSUMER_GROUP_HEARTBEAT, "All Read", listed("subscribed_topic_names", member_epoch=5, **MEMBER)),
     Case(K.CONSUMER_GROUP_DESCRIBE, DESCRIBE, listed("group_ids")),
+    Case(K.SHARE_GROUP_HEARTBEAT, "All Read", listed("subscribed_topic_names", group_id="open-none", member_id="m", member_epoch=5)),
+    Case(K.SHARE_GROUP_DESCRIBE, DESCRIBE, listed("group_ids")),
+    Case(
+        K.DESCRIBE_SHARE_GROUP_OFFSETS, DESCRIBE, lambda cluster, names: {"groups": [{"group_id": name, "topics": None} for name in names]}
+    ),
+    Case(K.ALTER_SHARE_GROUP_OFFSETS, "All Read", {"group_id": "open"}),
+    Case(K.DELETE_SHARE_GROUP_OFFSETS, "All Delete", {"group_id": "open-none"}),
+    *(Case(key, "ClusterAction", _NO_STATE) for key, spec in API_SPECS.items() if "ShareGroupState" in spec.name),
     Case(K.STREAMS_GROUP_HEARTBEAT, "All Read", MEMBER, 0),
     Case(K.STREAMS_GROUP_DESCRIBE, DESCRIBE, listed("group_ids"), 0),
     Case(K.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, "All Read", MEMBER),

@@ -137,7 +137,6 @@ def test_deleting_offsets_and_groups(run: Run, results: Results, lab: Lab) -> No
         ("consumer-groups --reset-offsets --group billing --topic orders:2 --to-latest", 0, "numbered from 0 to 1"),
         ("consumer-groups --reset-offsets --group billing --all-topics --by-duration P1M", 0, "PT30M"),
         ("consumer-groups --reset-offsets --group billing --all-topics --to-datetime 1701010100000", 0, "+09:00"),
-        ("share-groups --list", 0, "do not serve ShareGroupDescribe"),
         ("streams-groups --describe --group billing", 1, "kafka-consumer-groups.sh"),
         ("get-offsets --topic orders --time 1700000000", 0, "Did you mean 1700000000000?"),
         ("get-offsets --topic orders --partitions 5", 1, "numbered from 0 to 1"),
@@ -153,9 +152,9 @@ def test_causes_go_to_standard_error(run: Run, line: str, status: int, cause: st
     assert cause in said.err
 
 
-def test_our_brokers_list_no_apis_of_share_groups(results: Results) -> None:
+def test_the_apis_of_a_broker_are_listed_with_their_versions(results: Results) -> None:
     apis = {one["name"]: one["max_version"] for one in results("broker-api-versions")[0]["apis"]}
-    assert {version for name, version in apis.items() if "Share" in name} == {None}
+    assert apis["ShareGroupHeartbeat"] == 1
     assert apis["Fetch"] == API_SPECS[ApiKey.FETCH].max_version
 
 

@@ -16,15 +16,17 @@ from kafkalab.engine.common.errors import ApiError, Errors
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
-    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse
+    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse, ShareGroupDescribeRequest
 
 
-def authorize(access: Access, request: ConsumerGroupDescribeRequest) -> None:
+def authorize(access: Access, request: ConsumerGroupDescribeRequest | ShareGroupDescribeRequest) -> None:
     """Describe on each group, and on all topics that are assigned to its members."""
     access.sift(request, "group_ids", AclOperation.DESCRIBE, ResourceType.GROUP)
 
     def visible(group: ConsumerGroupDescribeResponse.Group.Body) -> ConsumerGroupDescribeResponse.Group.Body:
-        assignments = [member[kind] for member in group.get("members", ()) for kind in ("assignment", "target_assignment")]
+        assignments = [
+            member[kind] for member in group.get("members", ()) for kind in ("assignment", "target_assignment") if kind in member
+        ]
         topics = {topic["topic_name"] for assignment in assignments for topic in assignment["topic_partitions"]}
         if all(access.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic) for topic in sorted(topics)):
             return group

@@ -8,12 +8,14 @@ The rules are in :mod:`~kafkalab.engine.coordinator.group.service`.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from kafkalab.engine.broker.access import Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
-from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.gather import gather
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
@@ -26,8 +28,26 @@ def authorize(access: Access, request: DeleteGroupsRequest) -> None:
 
 
 def handle(services: BrokerServices, ctx: RequestContext[DeleteGroupsResponse.Body], request: DeleteGroupsRequest) -> None:
-    """Delete the groups in the request."""
-    services.group_coordinator.delete_groups(request.groups_names, ctx.respond)
+    """Delete the groups in the request. A share group stays unless the share coordinators have deleted its states."""
+
+    def delete_states(group_id: str, answer: Callable[[Errors], None]) -> None:
+        try:
+            groups = services.group_coordinator.share_groups(group_id)
+            groups.delete_offsets(
+                services.share_state, group_id, None, lambda error, errors: answer(max([error, *errors.values()], key=bool))
+            )
+        except ApiError as refusal:
+            # The deletion itself reports the other refusals.
+            answer(refusal.error if refusal.error is Errors.COORDINATOR_LOAD_IN_PROGRESS else Errors.NONE)
+
+    def delete(errors: dict[str, Errors]) -> None:
+        failed: list[DeleteGroupsResponse.Result.Body] = [
+            {"group_id": name, "error_code": error} for name, error in errors.items() if error
+        ]
+        rest = [name for name, error in errors.items() if not error]
+        services.group_coordinator.delete_groups(rest, lambda body: ctx.respond({"results": [*body["results"], *failed]}))
+
+    gather(request.groups_names, delete_states, delete)
 
 
 def error_response(request: DeleteGroupsRequest, error: Errors, message: str | None, version: int) -> DeleteGroupsResponse.Body:

@@ -1,19 +1,20 @@
-"""FindCoordinator, versions 0 to 6: returns the broker that coordinates a group or a transactional id.
+"""FindCoordinator, versions 0 to 6: returns the broker that coordinates a group, a transactional id or a share group's state.
 
 v1 adds the type of coordinator and an error message, v2 responds before throttling, v3 is flexible, v4 accepts several keys
-(KIP-699), v5 can return TRANSACTION_ABORTABLE (KIP-890), v6 adds the type for share groups (KIP-932), which are not
-implemented. The coordinators' topics are created by the first request for them.
+(KIP-699), v5 can return TRANSACTION_ABORTABLE (KIP-890), v6 adds the type for the share coordinator (KIP-932).
+The coordinators' topics are created by the first request for them.
 """
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.access import ERRORS, MESSAGES, Access
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.common.acls import AclOperation, ResourceType
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.ids import OFFSETS_TOPIC, TRANSACTIONS_TOPIC
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TRANSACTIONS_TOPIC
 
 if TYPE_CHECKING:
     from kafkalab.engine.broker.services import BrokerServices
@@ -24,6 +25,7 @@ TRANSACTION: Final = 1
 SHARE: Final = 2
 BATCHED_FROM: Final = 4
 SHARE_FROM: Final = 6
+_SHARE_KEY: Final = re.compile(r".+:[\w-]{22}:-?\d{1,10}", re.ASCII | re.DOTALL)
 NOT_AVAILABLE_MESSAGE: Final = "The coordinator is not available."
 
 
@@ -60,9 +62,10 @@ def _alone(found: FindCoordinatorResponse.Coordinator.Body) -> FindCoordinatorRe
 
 def _find(services: BrokerServices, ctx: RequestContext, key_type: int, key: str) -> FindCoordinatorResponse.Coordinator.Body:
     if key_type == SHARE and ctx.version >= SHARE_FROM:
-        # Clients stop after this error, and show the message.
-        return _none(Errors.UNSUPPORTED_VERSION, "Share groups are not served by KafkaLab yet.")
-    if key_type == GROUP:
+        if services.zookeeper is not None or not _SHARE_KEY.fullmatch(key):
+            return _none(Errors.INVALID_REQUEST, "The share coordinator needs KRaft, and a key of the form group:topicId:partition.")
+        topic, number = SHARE_GROUP_STATE_TOPIC, services.share_coordinator.partition_for(key)
+    elif key_type == GROUP:
         topic, number = OFFSETS_TOPIC, services.group_coordinator.partition_for(key)
     elif key_type == TRANSACTION:
         topic, number = TRANSACTIONS_TOPIC, services.transactions.partition_for(key)

@@ -23,11 +23,9 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.features import (
     KRAFT_VERSION_FEATURE,
     METADATA_VERSION_FEATURE,
-    NOT_SERVED,
     SUPPORTED_FEATURES,
     unmet_dependency,
 )
-from kafkalab.engine.common.ids import is_own_incarnation
 from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, changes_metadata, metadata_version
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
@@ -119,16 +117,6 @@ def _check(controller: QuorumController, name: str, level: int, upgrade_type: Up
         raise _invalid(name, level, message)
     if level > present and upgrade_type is not UpgradeType.UPGRADE:
         raise _invalid(name, level, "Can't downgrade to a newer version.")
-    if level > present and name in NOT_SERVED and _has_only_own_nodes(controller):
-        why = f"Local controller {controller.node_id} does not support this feature: KafkaLab does not implement it."
-        raise _invalid(name, level, why)
-
-
-def _has_only_own_nodes(controller: QuorumController) -> bool:
-    """Whether all nodes are KafkaLab's. Nodes of Apache Kafka would support more features."""
-    lives = [broker.incarnation_id for broker in controller.image.brokers.values()]
-    lives += [controller.incarnation_id for controller in controller.image.controllers.values()]
-    return all(map(is_own_incarnation, lives))
 
 
 def _ranges(controller: QuorumController, name: str) -> Iterator[tuple[str, tuple[int, int]]]:

@@ -55,12 +55,15 @@ ZOOKEEPER_KEYS: Final = frozenset({*ZOOKEEPER_CONFIGS, *SERVER_KEYS})
 def lab_defaults(brokers: int) -> dict[str, str]:
     """The settings that differ from Kafka's defaults; the README lists them."""
     replication_factor = str(min(REPLICATION_FACTOR_MAX, brokers))
+    # One broker may be away.
+    min_isr = "2" if brokers >= REPLICATION_FACTOR_MAX else "1"
     return {
         "default.replication.factor": replication_factor,
         "offsets.topic.replication.factor": replication_factor,
         "transaction.state.log.replication.factor": replication_factor,
-        # One broker may be away.
-        "transaction.state.log.min.isr": "2" if brokers >= REPLICATION_FACTOR_MAX else "1",
+        "transaction.state.log.min.isr": min_isr,
+        "share.coordinator.state.topic.replication.factor": replication_factor,
+        "share.coordinator.state.topic.min.isr": min_isr,
         "group.initial.rebalance.delay.ms": "0",
     }
 

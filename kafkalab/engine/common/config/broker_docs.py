@@ -240,6 +240,8 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "group.share.min.partition.max.record.locks": "The lowest limit of record locks that a share group may set.",
         "share.fetch.purgatory.purge.interval.requests": "After how many completed share fetches the purgatory is purged of them.",
         "group.share.max.share.sessions": "How many share sessions a broker keeps.",
+        "errors.deadletterqueue.auto.create.topics.enable": "Create the dead-letter topic of a share group when it is first needed.",
+        "errors.deadletterqueue.topic.name.prefix": "How the names of dead-letter topics must begin; empty allows any name.",
         "share.coordinator.state.topic.num.partitions": "The number of partitions of __share_group_state.",
         "share.coordinator.state.topic.replication.factor": "The replication factor of __share_group_state.",
         "share.coordinator.state.topic.min.isr": "min.insync.replicas of __share_group_state.",

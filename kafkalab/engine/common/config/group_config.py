@@ -24,6 +24,7 @@ from kafkalab.engine.common.config.definition import (
 )
 from kafkalab.engine.common.errors import ApiError, Errors
 
+DEAD_LETTER_TOPIC: Final = "errors.deadletterqueue.topic.name"
 # An ISO 8601 duration of days and smaller units with at least one part, as Java's Duration parses it.
 _DURATION: Final = re.compile(
     r"\+?P(?=.)(?:[+]?\d{1,18}D)?(?:T(?=.)(?:[+]?\d{1,18}H)?(?:[+]?\d{1,18}M)?(?:[+]?\d{1,18}(?:[.,]\d{0,9})?S)?)?\Z",
@@ -95,6 +96,14 @@ GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
                 ConfigType.BOOLEAN,
             ),
             _g("share.assignment.interval.ms", valid=Range(0)),
+            _g(DEAD_LETTER_TOPIC, "", None, "The topic for records that a share group gives up; empty for none.", ConfigType.STRING),
+            _g(
+                "errors.deadletterqueue.copy.record.enable",
+                "false",
+                None,
+                "Whether a dead letter has the key and value of its record, besides the headers that say where that is.",
+                ConfigType.BOOLEAN,
+            ),
             _g("streams.session.timeout.ms", valid=Range(1)),
             _g("streams.heartbeat.interval.ms", valid=Range(1)),
             _g("streams.num.standby.replicas", valid=Range(0)),
@@ -168,6 +177,8 @@ def validate_group_configs(configs: Mapping[str, str], broker_config: BrokerConf
         values = group_config_values(broker_config, configs)
     except ConfigError as error:
         raise ApiError(Errors.INVALID_CONFIG, error.message) from None
+    if str(values[DEAD_LETTER_TOPIC]).startswith("__"):
+        raise ApiError(Errors.INVALID_CONFIG, f"{DEAD_LETTER_TOPIC}: DLQ topic name must not start with '__'")
     for name, low, high in _BOUNDS:
         value = values[name]
         assert isinstance(value, int), "a setting with bounds is an integer"

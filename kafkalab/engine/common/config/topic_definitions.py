@@ -61,6 +61,7 @@ TOPIC_DEFINITIONS: Final = (
         Range(0),
         doc="How long tombstones of a compacted topic are kept, so that a consumer reading from the start sees the deletion.",
     ),
+    _t("errors.deadletterqueue.group.enable", _BOOLEAN, "false", doc="Share groups may write their dead letters to this topic."),
     _t("file.delete.delay.ms", _LONG, "60000", Range(0), doc="How long a deleted segment's files stay on disk before they are removed."),
     _t(
         "flush.messages",

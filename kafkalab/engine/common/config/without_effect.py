@@ -17,7 +17,6 @@ from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CON
 
 FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
-    "group.share.",
     "kafka.metrics.",
     "log.local.retention.",
     "metrics.",
@@ -25,7 +24,6 @@ FAMILIES_WITHOUT_EFFECT: Final = (
     "remote.",
     "sasl.kerberos.",
     "sasl.oauthbearer.assertion.",
-    "share.",
     "ssl.allow.",
     "unstable.",
 )
@@ -42,12 +40,28 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "create.topic.policy.class.name",
         "delete.records.purgatory.purge.interval.requests",
         "early.start.listeners",
+        "errors.deadletterqueue.auto.create.topics.enable",
+        "errors.deadletterqueue.topic.name.prefix",
         "fetch.purgatory.purge.interval.requests",
         "follower.fetch.last.tiered.offset.enable",
         "group.coordinator.append.linger.ms",
         "group.coordinator.background.threads",
         "group.coordinator.cached.buffer.max.bytes",
         "group.coordinator.threads",
+        "group.share.assignors",
+        "group.share.delivery.count.limit",
+        "group.share.dlq.manager.class.name",
+        "group.share.initialize.retry.interval.ms",
+        "group.share.max.delivery.count.limit",
+        "group.share.max.partition.max.record.locks",
+        "group.share.max.record.lock.duration.ms",
+        "group.share.max.share.sessions",
+        "group.share.min.delivery.count.limit",
+        "group.share.min.partition.max.record.locks",
+        "group.share.min.record.lock.duration.ms",
+        "group.share.partition.max.record.locks",
+        "group.share.persister.class.name",
+        "group.share.record.lock.duration.ms",
         "inter.broker.protocol.version",
         "internal.metadata.delete.delay.millis",
         "internal.metadata.max.batch.size.in.bytes",
@@ -74,6 +88,13 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "sasl.oauthbearer.scope.claim.name",
         "security.providers",
         "server.max.startup.time.ms",
+        "share.coordinator.append.linger.ms",
+        "share.coordinator.cached.buffer.max.bytes",
+        "share.coordinator.cold.partition.snapshot.interval.ms",
+        "share.coordinator.load.buffer.size",
+        "share.coordinator.state.topic.compression.codec",
+        "share.coordinator.threads",
+        "share.fetch.purgatory.purge.interval.requests",
         "socket.connection.setup.timeout.ms",
         "socket.receive.buffer.bytes",
         "socket.send.buffer.bytes",
@@ -88,6 +109,7 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
 
 TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
     {
+        "errors.deadletterqueue.group.enable",
         "local.retention.bytes",
         "local.retention.ms",
         "remote.log.copy.disable",
@@ -95,7 +117,11 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "remote.storage.enable",
     }
 )
-GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(name for name in GROUP_CONFIGS if not name.startswith(("consumer.", "streams.")))
+GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
+    name
+    for name in GROUP_CONFIGS
+    if not name.startswith(("consumer.", "streams.", "share.session.", "share.heartbeat.", "share.assignment."))
+)
 
 _OF_ONE_LISTENER: Final = frozenset(
     {

@@ -9,43 +9,47 @@ from typing import Any, Final
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
-from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups
+from kafkalab.engine.coordinator.group.share.group import ShareGroup
 from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
-from kafkalab.engine.coordinator.group.streams.groups import StreamsGroups
 from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.protocol.offsets_topic import GroupMetadataKey
 
 GROUP_ID_NOT_FOUND_FROM: Final = 9
 """The first OffsetCommit version with GROUP_ID_NOT_FOUND; older ones get ILLEGAL_GENERATION."""
 
-Group = ClassicGroup | ConsumerGroup | StreamsGroup
+GroupWithEpochs = ConsumerGroup | ShareGroup | StreamsGroup
+Group = ClassicGroup | GroupWithEpochs
 
 
 class AllGroups:
-    """The classic groups, the consumer groups and the streams groups. An id belongs to one of them."""
+    """The classic groups, and those of the types with epochs. An id belongs to one type."""
 
-    def __init__(self, classic: ClassicGroups, consumer: ConsumerGroups, streams: StreamsGroups) -> None:
+    def __init__(self, classic: ClassicGroups, *others: EpochGroups[Any, Any]) -> None:
         self._classic = classic
-        self._consumer = consumer
-        self._streams = streams
-        consumer.is_other_type = streams.by_id.__contains__
-        streams.is_other_type = consumer.by_id.__contains__
+        self.with_epochs: Final = others
+        for home in others:
+            # Asked only about ids that the home does not have.
+            home.is_other_type = lambda group_id: self._with_epochs(group_id) is not None
 
     def __iter__(self) -> Iterator[Group]:
-        return chain(self._classic.by_id.values(), self._consumer.by_id.values(), self._streams.by_id.values())
+        return chain(self._classic.by_id.values(), *(home.by_id.values() for home in self.with_epochs))
 
     def get(self, group_id: str) -> Group | None:
         """The group; None if it does not exist."""
         return self._classic.by_id.get(group_id) or self._with_epochs(group_id)
 
-    def _with_epochs(self, group_id: str) -> ConsumerGroup | StreamsGroup | None:
-        return self._consumer.by_id.get(group_id) or self._streams.by_id.get(group_id)
+    def _with_epochs(self, group_id: str) -> GroupWithEpochs | None:
+        for home in self.with_epochs:
+            group: GroupWithEpochs | None = home.by_id.get(group_id)
+            if group is not None:
+                return group
+        return None
 
-    def _home_of(self, group: ConsumerGroup | StreamsGroup) -> EpochGroups[Any, Any]:
-        return self._consumer if isinstance(group, ConsumerGroup) else self._streams
+    def _home_of(self, group: GroupWithEpochs) -> EpochGroups[Any, Any]:
+        return next(home for home in self.with_epochs if isinstance(group, home.kind))
 
     def ensure_exists(self, group_id: str) -> None:
         """A consumer can commit offsets without joining. Its group then exists without members, as a classic one."""

@@ -24,6 +24,7 @@ from kafkalab.engine.coordinator.group.consumer.validation import validate_heart
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.coordinator.group.offsets import CommitAnswer, DeleteAnswer, FetchAnswer
 from kafkalab.engine.coordinator.group.shard import GroupShard
+from kafkalab.engine.coordinator.group.share.groups import ShareGroups
 from kafkalab.engine.coordinator.group.states import GroupState
 from kafkalab.engine.coordinator.group.streams.describe import describe as describe_streams
 from kafkalab.engine.coordinator.group.streams.groups import CreateTopics
@@ -122,8 +123,8 @@ class GroupCoordinator:
         changed = self._topics.update(delta, image)
         if changed:
             for shard in self.runtime.shards.values():
-                shard.consumers.topics_changed(changed)
-                shard.streams.topics_changed(changed)
+                for home in shard.all_groups.with_epochs:
+                    home.topics_changed(changed)
         topic = image.topics_by_name.get(OFFSETS_TOPIC)
         self._partition_count = None if topic is None else len(topic.partitions)
         deleted = {topic.name: topic.topic_id for topic in delta.deleted_topics.values()}
@@ -234,6 +235,14 @@ class GroupCoordinator:
         """
         refuse_empty(MemberId=request.member_id, GroupId=request.group_id)
         self.runtime.active_shard(self._partition_or_raise(request.group_id)).streams.store_description(request)
+
+    def share_groups(self, group_id: str, *, only_reads: bool = False) -> ShareGroups:
+        """The share groups of the shard to which a group id belongs.
+
+        :raises ApiError: when the id is invalid, or this broker is not its coordinator.
+        """
+        shard_of = self.runtime.readable_shard if only_reads else self.runtime.active_shard
+        return shard_of(self._partition_of_members(group_id)).shares
 
     # --- offsets -------------------------------------------------------------------------------
 

@@ -20,6 +20,9 @@ from kafkalab.engine.coordinator.group.consumer.telemetry import ConsumerGroupTe
 from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.offsets import GroupOffsets
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups
+from kafkalab.engine.coordinator.group.share.group import SHARE_GROUP_KEYS, ShareGroup
+from kafkalab.engine.coordinator.group.share.groups import ShareGroups
+from kafkalab.engine.coordinator.group.share.telemetry import ShareGroupTelemetry
 from kafkalab.engine.coordinator.group.streams.group import StreamsGroup, StreamsGroupKey
 from kafkalab.engine.coordinator.group.streams.groups import StreamsGroups
 from kafkalab.engine.coordinator.group.streams.telemetry import StreamsGroupTelemetry
@@ -76,13 +79,16 @@ class GroupShard:
         streams: dict[str, StreamsGroup] = {}
         shown = StreamsGroupTelemetry(context, streams, topics, self.telemetry, config=config, node_id=node_id)
         self.streams: Final = StreamsGroups(context, streams, self.groups, topics, shown, config=config, clock=clock, rng=rng)
-        self.all_groups: Final = AllGroups(self.groups, self.consumers, self.streams)
+        shares: dict[str, ShareGroup] = {}
+        told = ShareGroupTelemetry(context, shares, topics, self.telemetry, config=config, node_id=node_id)
+        self.shares: Final = ShareGroups(context, shares, self.groups, topics, told, config=config, clock=clock, rng=rng)
+        self.all_groups: Final = AllGroups(self.groups, self.consumers, self.streams, self.shares)
         self.offsets: Final = GroupOffsets(context, self.committed, self.all_groups, self.telemetry, config=config, clock=clock)
 
     # --- for the runtime -------------------------------------------------------------------------
 
     def replay(self, key: RecordKey, value: RecordValue | None) -> None:
-        """Apply a committed record; records of other types of groups are ignored.
+        """Apply a committed record.
 
         :raises DecodeError: when the record contradicts itself.
         """
@@ -96,12 +102,14 @@ class GroupShard:
             self.consumers.replay(key.group_id, key, value)
         elif isinstance(key, StreamsGroupKey):
             self.streams.replay(key.group_id, key, value)
+        elif isinstance(key, SHARE_GROUP_KEYS):
+            self.shares.replay(key.group_id, key, value)
 
     def begin(self, load_ms: float) -> None:
         """The log is loaded: start the sessions of all members, and expire offsets from now on."""
         self.groups.resume()
-        self.consumers.resume()
-        self.streams.resume()
+        for home in self.all_groups.with_epochs:
+            home.resume()
         self.telemetry.loaded(load_ms)
         self._schedule_expiry()
 
@@ -128,6 +136,8 @@ class GroupShard:
             if not application.is_empty:
                 raise ApiError(Errors.INCONSISTENT_GROUP_PROTOCOL)
             self.streams.delete_empty(application)
+        if request.group_id in self.shares.by_id:
+            raise ApiError(Errors.INCONSISTENT_GROUP_PROTOCOL)
         return self.groups.join(caller, request, respond)
 
     def sync(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> Result | None:

@@ -7,7 +7,7 @@ from functools import partial
 
 from kafkalab.engine.broker.controller_channel import ControllerChannel
 from kafkalab.engine.broker.lifecycle import BrokerLifecycle, BrokerState
-from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.metadata_mode import MetadataMode
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.controller.controller import QuorumController
@@ -61,7 +61,7 @@ class MigratingMembership(ZooKeeperMembership):
         self._in_quorum = BrokerLifecycle(
             node_id=spec.node_id,
             cluster_id=spec.cluster_id,
-            incarnation_id=own_incarnation_id(context.machine.rng),
+            incarnation_id=random_uuid(context.machine.rng),
             directories=logs.directories,
             previous_broker_epoch=-1,
             listeners={endpoint.name: endpoint.advertised for endpoint in spec.broker_endpoints if endpoint.advertised is not None},

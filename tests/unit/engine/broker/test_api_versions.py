@@ -16,7 +16,7 @@ KAFKA = """
     77:1-1 78:1-2 79:1-2 80:0-1 81:0-0 83:0-0 84:0-0 85:0-1 86:0-0 87:0-1 88:0-0 89:0-0 90:0-1 91:0-0 92:0-0
 """
 """The lowest and highest version by API key."""
-SHARE_GROUPS = {76, 77, 78, 79, 83, 84, 85, 86, 87, 90, 91, 92}
+SHARE_GROUPS = {78, 79}
 RAISED_IN_4_4 = {18: (0, 5), 28: (0, 6), 42: (0, 3), 88: (0, 1), 89: (0, 1), 93: (0, 0)}
 CLIENT_METRICS = {71: (0, 0), 72: (0, 0)}
 """Kafka lists them only with a plugin that receives the metrics."""

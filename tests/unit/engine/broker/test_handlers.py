@@ -38,7 +38,9 @@ def test_an_api_is_handled_only_in_its_own_module(spec: ApiSpec) -> None:
     for handlers, is_served in served_by:
         assert (spec.key in handlers) == is_served
         if is_served:
-            assert {function.__module__ for function in handlers[spec.key]} == {module_name(spec)}
+            # The share coordinator's five APIs differ only in the fields of a partition.
+            home = "kafkalab.engine.broker.share_states" if "ShareGroupState" in spec.name else module_name(spec)
+            assert {function.__module__ for function in handlers[spec.key]} == {home}
 
 
 @pytest.mark.parametrize("spec", SPECS, ids=lambda spec: spec.name)

@@ -84,10 +84,18 @@ def test_the_topics_of_coordinators_get_settings_of_their_own() -> None:
     ((topics, _),) = broker.controller.asked
     assert [(topic["name"], topic["num_partitions"], topic["replication_factor"]) for topic in topics] == [
         (OFFSETS_TOPIC, 5, 2),
+        ("__share_group_state", 50, 3),
         (TRANSACTIONS_TOPIC, 6, 3),
     ]
     assert [{config["name"]: config["value"] for config in topic["configs"]} for topic in topics] == [
         {"cleanup.policy": "compact", "compression.type": "producer", "segment.bytes": "104857600"},
+        {
+            "cleanup.policy": "delete",
+            "compression.type": "producer",
+            "min.insync.replicas": "2",
+            "retention.ms": "-1",
+            "segment.bytes": "104857600",
+        },
         {
             "cleanup.policy": "compact",
             "compression.type": "uncompressed",

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import uuid
-from random import Random
 from typing import Any
 
 import pytest
 
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.features import NOT_SERVED, SUPPORTED_FEATURES
-from kafkalab.engine.common.ids import own_incarnation_id
+from kafkalab.engine.common.features import SUPPORTED_FEATURES
 from kafkalab.engine.controller.activation import activation_records, feature_records
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.apis import ApiKey
@@ -49,23 +47,12 @@ def lab() -> ControllerHarness:
     return harness
 
 
-def test_unimplemented_features_cannot_be_enabled() -> None:
-    lab = ControllerHarness(elr=False)
-    lab.register(1, features=WIDE, incarnation_id=own_incarnation_id(Random(1)))
-    for name in sorted(NOT_SERVED):
-        assert refusal(lab, (name, 1, UPGRADE)) == (
-            f"Invalid update version 1 for feature {name}. "
-            "Local controller 1 does not support this feature: KafkaLab does not implement it."
-        )
-    assert update(lab, ("eligible.leader.replicas.version", 1, UPGRADE), ("group.version", 0, SAFE)).error_code == Errors.NONE
-
-
 def test_features_enabled_by_apache_kafka_can_be_disabled() -> None:
     lab = ControllerHarness(elr=False, start=False)
     lab.controller._bootstrap = feature_records({"metadata.version": 30, "share.version": 1})
     lab.lead()
     assert update(lab, ("share.version", 0, SAFE), ("streams.version", 1, UPGRADE)).error_code == Errors.NONE
-    assert refusal(lab, ("share.version", 1, UPGRADE))
+    assert update(lab, ("share.version", 1, UPGRADE)).error_code == Errors.NONE
 
 
 def test_several_levels_change_in_one_request(lab: ControllerHarness) -> None:

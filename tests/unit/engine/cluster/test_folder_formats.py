@@ -87,7 +87,7 @@ def test_the_refusal_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path
     unpack(FOLDERS[0], tmp_path)
     (folder,) = tmp_path.iterdir()
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, closing(lab.hub.open_reader()) as reader:
-        assert "has group.version=0, streams.version=0, transaction.version=0" in caplog.text
+        assert "has group.version=0, share.version=0, streams.version=0, transaction.version=0" in caplog.text
         assert consumer_protocol(lab) is Errors.UNSUPPORTED_VERSION
         (warning,) = [line for line in caplog.messages if "cannot join new" in line]
         command = f"kafka-features.sh --bootstrap-server {lab.bootstrap_servers.partition(',')[0]} upgrade --feature group.version=1"

@@ -71,13 +71,14 @@ def test_a_broker_describes_itself_as_apache_kafka_does() -> None:
     ours = told(broker_config_view(BrokerConfig(STARTED_WITH).with_dynamic(DYNAMIC_DEFAULT, {})))
     theirs = golden("configs-broker.txt")
     # The paths were removed from Kafka's output.
-    assert set(ours) - set(theirs) == {"log.dir", "log.dirs"}
+    assert set(ours) - set(theirs) == {"log.dir", "log.dirs", *(name for name in ours if "deadletterqueue" in name)}
     assert {name: ours[name] for name in theirs} == theirs
 
 
 @needs_oracle
 def test_a_topic_is_described_as_apache_kafka_does() -> None:
     ours = told(topic_config_view(BrokerConfig(STARTED_WITH).with_dynamic(DYNAMIC_DEFAULT, {}), {}))
+    del ours["errors.deadletterqueue.group.enable"]  # new in Kafka 4.4
     assert ours == golden("configs-topic.txt")
 
 

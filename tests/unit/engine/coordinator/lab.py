@@ -1,4 +1,4 @@
-"""A broker with only a group coordinator. Requests and responses are encoded and decoded as on the wire."""
+"""A broker with only a group coordinator and a share coordinator. Requests and responses are encoded and decoded as on the wire."""
 
 from __future__ import annotations
 
@@ -11,10 +11,13 @@ from types import SimpleNamespace
 from typing import Any
 
 from kafkalab.engine.broker.apis import (
+    alter_share_group_offsets,
     consumer_group_describe,
     consumer_group_heartbeat,
     delete_groups,
+    delete_share_group_offsets,
     describe_groups,
+    describe_share_group_offsets,
     find_coordinator,
     heartbeat,
     join_group,
@@ -23,17 +26,23 @@ from kafkalab.engine.broker.apis import (
     offset_commit,
     offset_delete,
     offset_fetch,
+    share_group_describe,
+    share_group_heartbeat,
     streams_group_describe,
     streams_group_heartbeat,
     streams_group_topology_description_update,
     sync_group,
     txn_offset_commit,
+    write_share_group_state,
 )
 from kafkalab.engine.broker.context import ConnectionInfo, RequestContext
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.errors import ApiError, Errors
-from kafkalab.engine.common.ids import OFFSETS_TOPIC, TopicPartition
+from kafkalab.engine.common.ids import OFFSETS_TOPIC, SHARE_GROUP_STATE_TOPIC, TopicPartition
 from kafkalab.engine.coordinator.group import GroupCoordinator
+from kafkalab.engine.coordinator.share.client import ShareStateClient
+from kafkalab.engine.coordinator.share.service import ShareCoordinator
+from kafkalab.engine.coordinator.share.state import REQUEST_FIELDS
 from kafkalab.engine.metadata.image import (
     CONFIG_GROUP,
     BrokerRegistration,
@@ -66,6 +75,12 @@ HANDLERS: Mapping[ApiKey, Any] = {
     ApiKey.TXN_OFFSET_COMMIT: txn_offset_commit,
     ApiKey.CONSUMER_GROUP_HEARTBEAT: consumer_group_heartbeat,
     ApiKey.CONSUMER_GROUP_DESCRIBE: consumer_group_describe,
+    ApiKey.SHARE_GROUP_HEARTBEAT: share_group_heartbeat,
+    ApiKey.SHARE_GROUP_DESCRIBE: share_group_describe,
+    ApiKey.ALTER_SHARE_GROUP_OFFSETS: alter_share_group_offsets,
+    ApiKey.DELETE_SHARE_GROUP_OFFSETS: delete_share_group_offsets,
+    ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: describe_share_group_offsets,
+    **dict.fromkeys(REQUEST_FIELDS, write_share_group_state),
     ApiKey.STREAMS_GROUP_HEARTBEAT: streams_group_heartbeat,
     ApiKey.STREAMS_GROUP_DESCRIBE: streams_group_describe,
     ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: streams_group_topology_description_update,
@@ -140,6 +155,10 @@ class FakeLog:
             batches.insert(max(0, len(batches) - self.tail_batches), b"")
         yield from batches
 
+    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+        count = len(self._batches[tp])
+        return lambda: self._batches[tp].__delitem__(slice(count))
+
     def is_below_min_isr(self, tp: TopicPartition) -> bool:
         return self.lacks_replicas
 
@@ -199,7 +218,7 @@ class Lab:
         self.created: list[str] = []
         """Topics that the broker was to create."""
         self.image = MetadataImage()
-        self.image.features |= {"group.version": 1, "streams.version": 1}
+        self.image.features |= {"group.version": 1, "streams.version": 1, "share.version": 1}
         self.image.brokers[1] = BrokerRegistration(
             broker_id=1, broker_epoch=1, incarnation_id=uuid.UUID(int=1000), listeners={LISTENER: ("127.0.0.1", 9092)}, fenced=False
         )
@@ -212,7 +231,12 @@ class Lab:
         self.coordinator = GroupCoordinator(1, self.config, self.clock, self.rng, self.sink, self.log)
         self.coordinator.on_image(self.image.as_delta(), self.image)
         creation = SimpleNamespace(create=self.created.extend, create_for_streams=self._create_for_streams)
+        shared = {"node_id": 1, "config": self.config, "clock": self.clock, "image": self.image}
+        self.share_coordinator = ShareCoordinator(sink=self.sink, log=self.log, pruner=self.log, **shared)
         self.services = SimpleNamespace(
+            share_coordinator=self.share_coordinator,
+            share_state=ShareStateClient(self.share_coordinator, SimpleNamespace(), creation.create, **shared),
+            zookeeper=None,
             group_coordinator=self.coordinator,
             image=self.image,
             topic_creation=creation,
@@ -225,6 +249,8 @@ class Lab:
         if lead:
             for partition in range(4):
                 self.coordinator.on_leader(partition, 0)
+            if self.image.topic(SHARE_GROUP_STATE_TOPIC):
+                self.share_coordinator.runtime.on_leader(0, 0)
 
     def _create_for_streams(self, ctx: RequestContext, topics: Any) -> dict[str, str]:
         self.created += [topic.name for topic in topics]
@@ -235,6 +261,7 @@ class Lab:
 
     def restart(self) -> None:
         self.coordinator.shutdown()
+        self.share_coordinator.runtime.close()
         self.start()
 
     def add_topic(self, name: str, partitions: int) -> TopicImage:
@@ -261,6 +288,7 @@ class Lab:
         del self.image.topics_by_id[topic.topic_id]
         delta = MetadataDelta()
         delta.deleted_topics[topic.topic_id] = topic
+        self.share_coordinator.on_image(delta)
         self.coordinator.on_image(delta, self.image)
 
     def call(self, api_key: ApiKey, version: int, body: Mapping[str, Any], *, client_id: str = "c") -> Answer:

@@ -42,12 +42,9 @@ def test_every_version_of_find_coordinator(version: int) -> None:
 
 
 @pytest.mark.parametrize("version", range(1, 7))
-def test_clients_that_look_for_an_unsupported_coordinator_do_not_retry(version: int) -> None:
+def test_clients_that_look_for_a_share_coordinator_with_an_invalid_key_do_not_retry(version: int) -> None:
     (share,) = find(Lab(), version, "g:id:0", key_type=2)
-    expected = Errors.UNSUPPORTED_VERSION if version >= 6 else Errors.INVALID_REQUEST
-    assert (share.error_code, share.node_id) == (expected, -1)
-    assert not expected.retriable
-    assert version < 6 or share.error_message == "Share groups are not served by KafkaLab yet."
+    assert (share.error_code, share.node_id) == (Errors.INVALID_REQUEST, -1)
 
 
 def test_the_offsets_topic_is_created_for_the_first_client_that_looks_for_a_coordinator() -> None:

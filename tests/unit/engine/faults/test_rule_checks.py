@@ -48,7 +48,6 @@ from kafkalab.engine.telemetry.wording.rules import rule_words
         ({"corrupt": True, "group": "billing"}, "No API has both"),
         ({"api": "Vote", "hold": True}, "Add from_nodes"),
         ({"api": "SaslAuthenticate", "hold": True}, "logins"),
-        ({"api": "ShareGroupDescribe", "hold": True}, "does not serve"),
         ({"api": "LeaderAndIsr", "hold": True}, "do not apply to LeaderAndIsr"),
         ({"client": "kafkalab-window-admin", "hold": True}, "own client"),
     ],

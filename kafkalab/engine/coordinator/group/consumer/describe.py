@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
@@ -46,13 +46,14 @@ def _member(member: ConsumerMember, target: Target, image: MetadataImage) -> Con
         "client_host": member.client_host,
         "subscribed_topic_names": sorted(member.topic_names),
         "subscribed_topic_regex": member.topic_regex,
-        "assignment": _assignment(current, image),
-        "target_assignment": _assignment(target, image),
+        "assignment": named_partitions(current, image),
+        "target_assignment": named_partitions(target, image),
         "member_type": CONSUMER_MEMBER if member.classic is None else CLASSIC_MEMBER,
     }
 
 
-def _assignment(topics: Mapping[uuid.UUID, Collection[int]], image: MetadataImage) -> ConsumerGroupDescribeResponse.Assignment.Body:
+def named_partitions(topics: Mapping[uuid.UUID, Collection[int]], image: MetadataImage) -> Any:
+    """An assignment in the response that describes a consumer group or a share group."""
     named = ((topic_id, image.topic_name(topic_id), partitions) for topic_id, partitions in topics.items())
     return {
         "topic_partitions": [

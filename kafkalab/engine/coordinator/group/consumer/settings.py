@@ -29,6 +29,24 @@ class GroupSetting(Enum):
         "group.consumer.min.assignment.interval.ms",
         "group.consumer.max.assignment.interval.ms",
     )
+    SHARE_SESSION_TIMEOUT = (
+        "share.session.timeout.ms",
+        "group.share.session.timeout.ms",
+        "group.share.min.session.timeout.ms",
+        "group.share.max.session.timeout.ms",
+    )
+    SHARE_HEARTBEAT_INTERVAL = (
+        "share.heartbeat.interval.ms",
+        "group.share.heartbeat.interval.ms",
+        "group.share.min.heartbeat.interval.ms",
+        "group.share.max.heartbeat.interval.ms",
+    )
+    SHARE_ASSIGNMENT_INTERVAL = (
+        "share.assignment.interval.ms",
+        "group.share.assignment.interval.ms",
+        "group.share.min.assignment.interval.ms",
+        "group.share.max.assignment.interval.ms",
+    )
     STREAMS_SESSION_TIMEOUT = (
         "streams.session.timeout.ms",
         "group.streams.session.timeout.ms",

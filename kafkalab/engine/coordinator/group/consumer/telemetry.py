@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import uuid
-from collections.abc import Collection, Mapping
 from enum import StrEnum
 
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors
@@ -19,19 +17,10 @@ class ConsumerGroupTelemetry(EpochGroupTelemetry[ConsumerGroup, ConsumerMember])
         super()._emit(group, old, new, cause)
 
     def _owned(self, group: ConsumerGroup, member: ConsumerMember) -> Places:
-        return self._partitions(member.assigned, member.revoking)
+        return self._places(member.assigned, member.revoking)
 
     def _target(self, group: ConsumerGroup, member: ConsumerMember) -> Places:
-        return self._partitions(group.target_of(member.member_id))
+        return self._places(group.target_of(member.member_id))
 
     def _assignor(self, group: ConsumerGroup) -> str:
         return group.preferred_assignor(configured_assignors(self._config)[0])
-
-    def _partitions(self, *owned: Mapping[uuid.UUID, Collection[int]]) -> Places:
-        pairs = []
-        for topics in owned:
-            for topic_id, partitions in topics.items():
-                name = self._topics.image.topic_name(topic_id)
-                if name is not None:
-                    pairs += [(name, partition) for partition in partitions]
-        return tuple(sorted(pairs))

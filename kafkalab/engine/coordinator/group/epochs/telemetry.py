@@ -1,9 +1,10 @@
-"""What the window learns of consumer groups and streams groups."""
+"""What the window learns of consumer groups, share groups and streams groups."""
 
 from __future__ import annotations
 
+import uuid
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from enum import StrEnum
 from typing import Generic
 
@@ -119,6 +120,15 @@ class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
             assignment_epoch=group.assignment_epoch,
             streams=self._streams(group),
         )
+
+    def _places(self, *owned: Mapping[uuid.UUID, Collection[int]]) -> Places:
+        pairs = []
+        for topics in owned:
+            for topic_id, partitions in topics.items():
+                name = self._topics.image.topic_name(topic_id)
+                if name is not None:
+                    pairs += [(name, partition) for partition in partitions]
+        return tuple(sorted(pairs))
 
     @abstractmethod
     def _owned(self, group: GroupT, member: MemberT) -> Places:

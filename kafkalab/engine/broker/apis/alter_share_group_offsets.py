@@ -1,0 +1,63 @@
+"""AlterShareGroupOffsets, version 0: lets a share group without members start anew at given offsets (KIP-932)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.broker.access import MESSAGES, Access
+from kafkalab.engine.broker.context import RequestContext
+from kafkalab.engine.broker.group_protocols import why_disabled
+from kafkalab.engine.common.acls import AclOperation, ResourceType
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.coordinator.group.share.assignor import Place
+from kafkalab.engine.coordinator.share.state import UNSET
+
+if TYPE_CHECKING:
+    from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse
+
+
+def authorize(access: Access, request: AlterShareGroupOffsetsRequest) -> None:
+    """Read on the group, and on each topic, which the handler checks."""
+    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
+
+
+def handle(
+    services: BrokerServices, ctx: RequestContext[AlterShareGroupOffsetsResponse.Body], request: AlterShareGroupOffsetsRequest
+) -> None:
+    """Each partition succeeds or fails separately."""
+    if cause := why_disabled(services, ctx, "share"):
+        raise ApiError(Errors.UNSUPPORTED_VERSION, cause)
+    responses: list[AlterShareGroupOffsetsResponse.Response.Body] = []
+    offsets: dict[Place, int] = {}
+    waiting: list[tuple[Place, AlterShareGroupOffsetsResponse.Partition.Body]] = []
+    for asked in request.topics:
+        may_read = ctx.access is None or ctx.access.allows(AclOperation.READ, ResourceType.TOPIC, asked.topic_name)
+        topic = services.image.topic(asked.topic_name) if may_read else None
+        rows: list[AlterShareGroupOffsetsResponse.Partition.Body] = [{"partition_index": one.partition_index} for one in asked.partitions]
+        responses.append({"topic_name": asked.topic_name, "topic_id": None if topic is None else topic.topic_id, "partitions": rows})
+        for one, row in zip(asked.partitions, rows, strict=True):
+            if not may_read:
+                row |= {"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "error_message": MESSAGES[ResourceType.TOPIC]}
+            elif topic is None or one.partition_index not in topic.partitions:
+                row |= {"error_code": Errors.UNKNOWN_TOPIC_OR_PARTITION, "error_message": "This server does not host this topic-partition."}
+            elif one.start_offset < UNSET:
+                row |= {"error_code": Errors.INVALID_REQUEST, "error_message": "A start offset cannot be negative."}
+            else:
+                offsets[topic.topic_id, one.partition_index] = one.start_offset
+                waiting.append(((topic.topic_id, one.partition_index), row))
+
+    def respond(error: Errors, errors: Mapping[Place, Errors]) -> None:
+        for place, row in waiting:
+            row["error_code"] = error or errors[place]
+        ctx.respond({"error_code": error, "responses": [] if error else responses})
+
+    services.group_coordinator.share_groups(request.group_id).alter_offsets(services.share_state, request.group_id, offsets, respond)
+
+
+def error_response(
+    request: AlterShareGroupOffsetsRequest, error: Errors, message: str | None, version: int
+) -> AlterShareGroupOffsetsResponse.Body:
+    """The response with an error."""
+    return {"error_code": error, "error_message": message}

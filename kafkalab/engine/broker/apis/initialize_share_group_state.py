@@ -1,0 +1,8 @@
+"""InitializeShareGroupState, version 0: a group coordinator lets a share group start anew in some partitions (KIP-932)."""
+
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.share_states import error_response as error_response
+from kafkalab.engine.broker.share_states import handle as handle
+from kafkalab.engine.common.acls import AclOperation
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)

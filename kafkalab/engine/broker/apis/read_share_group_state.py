@@ -1,0 +1,8 @@
+"""ReadShareGroupState, version 0: a leader reads the state of a share group in its partitions, and fences earlier leaders (KIP-932)."""
+
+from kafkalab.engine.broker.access import on_cluster
+from kafkalab.engine.broker.share_states import error_response as error_response
+from kafkalab.engine.broker.share_states import handle as handle
+from kafkalab.engine.common.acls import AclOperation
+
+authorize = on_cluster(AclOperation.CLUSTER_ACTION)

@@ -1,0 +1,272 @@
+"""The states in one partition of ``__share_group_state``, on the leader of that partition.
+
+A state is its last snapshot and the updates after it. Commands for one key run one after the other, each when the records of the one
+before are committed. So a command sees all that matters to it, and nothing that the next coordinator may lack.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import Final, Protocol
+
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.gather import gather
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.coordinator.loading import decoder_of
+from kafkalab.engine.coordinator.result import CoordinatorRecord, Result
+from kafkalab.engine.coordinator.shard import ShardContext
+from kafkalab.engine.coordinator.share.state import UNSET, ShareState, StateAnswer, combine
+from kafkalab.engine.metadata.image import MetadataImage
+from kafkalab.engine.protocol.primitives import DecodeError
+from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue, decode_key
+from kafkalab.engine.protocol.share_state_topic import (
+    SHARE_STATE_TOPIC_RECORDS,
+    SharePartitionKey,
+    ShareSnapshotKey,
+    ShareSnapshotValue,
+    ShareUpdateKey,
+    ShareUpdateValue,
+)
+from kafkalab.engine.telemetry.hub import TelemetrySink
+from kafkalab.engine.telemetry.levels import GroupOffsetKey, GroupOffsetLevel, until_sample_ms
+
+log = logging.getLogger(__name__)
+
+_decode: Final = decoder_of(SHARE_STATE_TOPIC_RECORDS)
+_UNREADABLE: Final = RecordValue()
+
+Answer = Callable[[StateAnswer], None]
+StateCommand = Callable[["ShareShard", SharePartitionKey, ShareState], tuple[CoordinatorRecord | None, ShareState]]
+"""Takes what the caller sent; returns the record to write, and the state to answer with."""
+
+
+class PrunableLog(Protocol):
+    """Deletes the beginning of a partition that this broker leads."""
+
+    def deletion_of_committed(self, tp: TopicPartition) -> Callable[[], None]:
+        """A function that deletes the records that are committed now."""
+
+
+def decode_state(key: bytes | None, value: bytes | None) -> CoordinatorRecord:
+    """Decode a record. An invalid value spoils the state of its key only.
+
+    :raises DecodeError: when the key is invalid.
+    """
+    try:
+        return _decode(key, value)
+    except DecodeError as error:
+        decoded = decode_key(SHARE_STATE_TOPIC_RECORDS, key)
+        log.error("the state of %s cannot be read: %s", decoded, error)
+        return decoded, _UNREADABLE
+
+
+@dataclass(slots=True)
+class _Stored:
+    state: ShareState
+    snapshot_epoch: int = 0
+    updates: int = 0
+    """How many follow the last snapshot."""
+    fencing_epoch: int = UNSET
+    """The highest leader epoch so far. It outlasts a reset, which unsets that of the state."""
+    is_unreadable: bool = False
+
+
+class ShareShard:
+    def __init__(
+        self, context: ShardContext, pruner: PrunableLog, *, config: BrokerConfig, clock: Clock, sink: TelemetrySink, image: MetadataImage
+    ) -> None:
+        self.context: Final = context
+        self._pruner = pruner
+        self._config = config
+        self._clock = clock
+        self._sink = sink
+        self._image = image
+        self._stored: dict[SharePartitionKey, _Stored] = {}
+        self._records = 0
+        """How many have been replayed since the log was last pruned."""
+        self._unreported: dict[SharePartitionKey, None] = {}
+        self._reported: dict[SharePartitionKey, GroupOffsetKey] = {}
+        self._report_timer = Alarm(clock)
+
+    def replay(self, key: RecordKey, value: RecordValue | None) -> None:
+        self._records += 1
+        key = _plain(key)
+        self._unreported[key] = None
+        if self.context.is_active and not self._report_timer.is_set:
+            self._report_timer.set(until_sample_ms(self._clock.now_ms()), self._report)
+        if value is None:
+            self._stored.pop(key, None)
+            return
+        # A pruned log may begin with updates; a snapshot follows them.
+        stored = self._stored.get(key) or self._stored.setdefault(key, _Stored(ShareState()))
+        if isinstance(value, ShareSnapshotValue):
+            batches = combine(value.state_batches, value.start_offset)
+            stored.state = ShareState(value.state_epoch, value.start_offset, batches, value.delivery_complete_count, value.leader_epoch)
+            stored.snapshot_epoch, stored.updates, stored.is_unreadable = value.snapshot_epoch, 0, False
+        elif isinstance(value, ShareUpdateValue):
+            stored.state = _updated(stored.state, value)
+            stored.updates += 1
+        else:
+            stored.is_unreadable = True
+        stored.fencing_epoch = max(stored.fencing_epoch, stored.state.leader_epoch)
+
+    def begin(self, load_ms: float) -> None:
+        self._report()
+        self.forget_deleted_topics()
+        self._prune_later()
+
+    def close(self) -> None:
+        self._report_timer.cancel()
+
+    def _report(self) -> None:
+        """The window shows a start offset as it does a committed offset."""
+        keys, self._unreported = self._unreported, {}
+        for key in keys:
+            topic, stored = self._image.topic_name(key.topic_id), self._stored.get(key)
+            place = self._reported.pop(key, None)
+            level = None
+            if topic is not None:
+                place = GroupOffsetKey(key.group_id, topic, key.partition)
+                if stored is not None and stored.state.start_offset != UNSET:
+                    self._reported[key] = place
+                    level = GroupOffsetLevel(
+                        offset=stored.state.start_offset,
+                        leader_epoch=stored.state.leader_epoch,
+                        metadata="",
+                        commit_ms=self._clock.wall_ms(),
+                        coordinator_epoch=self.context.leader_epoch,
+                    )
+            if place is not None:
+                self._sink.level(place, level)
+
+    def run(self, command: StateCommand, asked: ShareState, key: SharePartitionKey, answer: Answer) -> None:
+        """Run a command when it is its turn, and answer when its record is committed."""
+        writes = self.context.writes
+        if key in map(_plain, writes.pending_keys()):
+            writes.when_settled(lambda error: answer(StateAnswer(error)) if error else self.run(command, asked, key, answer))
+            return
+        try:
+            record, state = command(self, key, asked)
+        except ApiError as error:
+            answer(StateAnswer(error.error, message=error.message))
+            return
+        writes.write(
+            Result(() if record is None else (record,), lambda error: answer(StateAnswer(error, ShareState() if error else state)))
+        )
+
+    # --- commands ------------------------------------------------------------------------------
+
+    def initialize(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        """Begin at the given offset, with no records in flight."""
+        if (stored := self._stored.get(key)) is not None:
+            _fence(stored, asked)
+            if (asked.state_epoch, asked.start_offset) == (stored.state.state_epoch, UNSET) and not stored.is_unreadable:
+                # A repeated request may arrive after consumers have begun.
+                return None, asked
+        return self._snapshot(key, asked._replace(delivery_complete_count=UNSET if asked.start_offset == UNSET else 0)), asked
+
+    def read(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        """The state for a partition's leader. From now on, earlier leaders cannot write."""
+        stored = self._existing(key, "Read")
+        state = stored.state._replace(leader_epoch=asked.leader_epoch)
+        _fence(stored, state)
+        return None if asked.leader_epoch in (UNSET, stored.fencing_epoch) else self.write(key, state._replace(batches=()))[0], state
+
+    def write(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        """Add batches, and move the start offset forwards. A request that was overtaken by a later one takes nothing back."""
+        stored = self._existing(key, "Write")
+        _fence(stored, asked)
+        newer = stored.state if asked.start_offset < stored.state.start_offset else asked
+        update = ShareUpdateValue(
+            snapshot_epoch=stored.snapshot_epoch,
+            leader_epoch=asked.leader_epoch,
+            start_offset=newer.start_offset,
+            delivery_complete_count=newer.delivery_complete_count,
+            state_batches=combine(asked.batches, newer.start_offset),
+        )
+        if stored.updates < self._config.get_int("share.coordinator.snapshot.update.records.per.snapshot"):
+            return (ShareUpdateKey(key.group_id, key.topic_id, key.partition), update), asked
+        return self._snapshot(key, _updated(stored.state, update)), asked
+
+    def delete(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        return (ShareSnapshotKey(key.group_id, key.topic_id, key.partition), None) if key in self._stored else None, asked
+
+    def summarize(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        """The state for an administrator."""
+        return None, self._existing(key, "Read").state if key in self._stored else ShareState(leader_epoch=0)
+
+    def _renew(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
+        return self._snapshot(key, self._existing(key, "Read").state) if key in self._stored else None, asked
+
+    def _existing(self, key: SharePartitionKey, operation: str) -> _Stored:
+        stored = self._stored.get(key)
+        if stored is None:
+            raise ApiError(Errors.INVALID_REQUEST, f"{operation} operation on uninitialized share partition not allowed.")
+        if stored.is_unreadable:
+            raise ApiError(
+                Errors.UNKNOWN_SERVER_ERROR, "The stored state of this partition is invalid. Reset or delete the group's offsets."
+            )
+        return stored
+
+    def _snapshot(self, key: SharePartitionKey, state: ShareState) -> CoordinatorRecord:
+        stored, now_ms = self._stored.get(key), self._clock.wall_ms()
+        return ShareSnapshotKey(key.group_id, key.topic_id, key.partition), ShareSnapshotValue(
+            snapshot_epoch=0 if stored is None else stored.snapshot_epoch + 1,
+            state_epoch=state.state_epoch,
+            leader_epoch=state.leader_epoch,
+            start_offset=state.start_offset,
+            delivery_complete_count=state.delivery_complete_count,
+            create_timestamp=now_ms,
+            write_timestamp=now_ms,
+            state_batches=state.batches,
+        )
+
+    # --- keeping the log short -------------------------------------------------------------------
+
+    def forget_deleted_topics(self) -> None:
+        """Delete the states of topics that no longer exist."""
+        for key in [key for key in self._stored if key.topic_id not in self._image.topics_by_id]:
+            self.run(ShareShard.delete, ShareState(), key, lambda answer: None)
+
+    def _prune_later(self) -> None:
+        self.context.timers.schedule(("prune",), self._config.get_int("share.coordinator.state.topic.prune.interval.ms"), self._prune)
+
+    def _prune(self) -> None:
+        """The topic is not compacted: write a snapshot of every state, then delete all that came before."""
+        self._prune_later()
+        if self._records <= 2 * len(self._stored):
+            return
+        delete = self._pruner.deletion_of_committed(self.context.topic_partition)
+
+        def renewed(answers: dict[SharePartitionKey, StateAnswer]) -> None:
+            if not any(answer.error for answer in answers.values()):
+                self._records = len(self._stored)
+                delete()
+
+        keys = [*self._stored, *map(_plain, self.context.writes.pending_keys())]
+        gather(keys, partial(self.run, ShareShard._renew, ShareState()), renewed)
+
+
+def _plain(key: RecordKey) -> SharePartitionKey:
+    """A key without its record type."""
+    assert isinstance(key, SharePartitionKey), "the topic has no other keys"
+    return SharePartitionKey(key.group_id, key.topic_id, key.partition)
+
+
+def _updated(state: ShareState, update: ShareUpdateValue) -> ShareState:
+    start_offset = state.start_offset if update.start_offset == UNSET else update.start_offset
+    batches = combine((*state.batches, *update.state_batches), start_offset)
+    leader_epoch = state.leader_epoch if update.leader_epoch == UNSET else update.leader_epoch
+    return ShareState(state.state_epoch, start_offset, batches, update.delivery_complete_count, leader_epoch)
+
+
+def _fence(stored: _Stored, asked: ShareState) -> None:
+    if UNSET != asked.leader_epoch < stored.fencing_epoch:
+        raise ApiError(Errors.FENCED_LEADER_EPOCH)
+    if UNSET != asked.state_epoch < stored.state.state_epoch:
+        raise ApiError(Errors.FENCED_STATE_EPOCH)
