@@ -9,7 +9,6 @@ from typing import Any, Final
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.epochs.change import Change as GroupChange
 from kafkalab.engine.coordinator.group.epochs.member import LEFT
-from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
 from kafkalab.engine.coordinator.group.streams.member import StreamsMember
 from kafkalab.engine.protocol.offsets_topic import ConsumerGroupTargetAssignmentMemberKey
 from kafkalab.engine.simulation.run import RunSettings
@@ -65,13 +64,13 @@ def _target_not_persisted() -> Sequence[Change]:
     return [(GroupChange, "put", put)]
 
 
-def _standby_promoted_at_once() -> Sequence[Change]:
-    right = StreamsGroup.is_blocked
+def _reported_tasks_ignored() -> Sequence[Change]:
+    right = StreamsMember.reconciled
 
-    def is_blocked(self: StreamsGroup, member: StreamsMember, task: Any, is_active: bool) -> bool:
-        return task not in member.held.standby and right(self, member, task, is_active)
+    def reconciled(self: StreamsMember, target: Any, target_epoch: int, reported: Any, is_blocked: Any) -> StreamsMember:
+        return right(self, target, target_epoch, self.assigned, is_blocked)
 
-    return [(StreamsGroup, "is_blocked", is_blocked)]
+    return [(StreamsMember, "reconciled", reconciled)]
 
 
 def _closing_tasks_counted_as_free() -> Sequence[Change]:
@@ -112,9 +111,9 @@ GROUP_BUGS: Final = (
         replace(REBALANCES, kinds=("stall_member", "kill")),
     ),
     PlantedBug(
-        "standby promoted at once",
-        "a standby task becomes active while its previous owner still runs it",
-        _standby_promoted_at_once,
+        "reported tasks ignored",
+        "any next heartbeat counts as the confirmation that a task is closed",
+        _reported_tasks_ignored,
         1,
         frozenset({"two owners"}),
         TASK_MOVES,

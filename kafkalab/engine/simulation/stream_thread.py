@@ -19,6 +19,8 @@ if TYPE_CHECKING:
 STANDBYS: Final[Mapping[str, str]] = {"group.streams.num.standby.replicas": "1"}
 """Settings for all nodes, so that tasks also change their roles."""
 _SUBTOPOLOGY: Final = "0"
+_STILL_CLOSING: Final = 0.5
+"""The chance that a task, which must flush its store first, runs for one more heartbeat after it was taken away."""
 
 
 class SimStreamThread(SimEpochMember):
@@ -48,7 +50,7 @@ class SimStreamThread(SimEpochMember):
         self._ask(ApiKey.STREAMS_GROUP_HEARTBEAT, body, answered)
 
     def _assignment_in(self, response: StreamsGroupHeartbeatResponse) -> set[TopicPartition] | None:
-        if response.active_tasks is None:
-            return None
-        self._told = roles_of(response.active_tasks, response.standby_tasks or (), ())
-        return {TopicPartition(self.topics[0], partition) for _, partition in self._told.active}
+        if response.active_tasks is not None:
+            self._told = roles_of(response.active_tasks, response.standby_tasks or (), ())
+        assigned = {TopicPartition(self.topics[0], partition) for _, partition in self._told.active}
+        return None if self.owned - assigned and self.rng.random() < _STILL_CLOSING else assigned
