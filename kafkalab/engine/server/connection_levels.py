@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from operator import attrgetter
 from typing import Final
 
 from kafkalab.engine.common.time import Clock
@@ -23,6 +24,7 @@ from kafkalab.engine.telemetry.levels import (
     NodeLevel,
     until_sample_ms,
 )
+from kafkalab.engine.telemetry.streams import instance_of
 
 CONNECTION_INTERVAL_MS: Final = 2 * LEVEL_INTERVAL_MS
 CLOSED_KEPT_MAX: Final = 64
@@ -146,6 +148,7 @@ class LevelSampler:
         info = connection.info
         stats = info.stats
         errors = stats.trail.errors
+        reads = sorted(stats.reads[:READS_TOLD_MAX], key=attrgetter("key"))
         return ConnectionLevel(
             client_id=connection.client_id or info.refused_client_id,
             software=f"{info.software_name} {info.software_version}".strip(),
@@ -164,7 +167,7 @@ class LevelSampler:
             last_error=next((one.error for one in reversed(errors) if not one.is_routine), ""),
             group_id=stats.group_id,
             member_id=stats.member_id,
-            reads=tuple(sorted(item.key for item in stats.reads[:READS_TOLD_MAX])),
+            reads=tuple(item.key for item in reads),
             writes=tuple(stats.writes),
             pushed=stats.pushed,
             producer_epoch=stats.producer_epoch,
@@ -175,4 +178,5 @@ class LevelSampler:
             quotas=stats.quotas(),
             throttled=stats.throttled,
             changelog_reads=stats.changelog_reads,
+            fetch_offsets=tuple(item.fetch_offset for item in reads) if reads and instance_of(connection.client_id) else (),
         )

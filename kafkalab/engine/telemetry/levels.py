@@ -404,6 +404,7 @@ class ConnectionLevel(ByFields):
     quotas: tuple[AppliedQuota, ...] = ()
     throttled: ConnectionThrottle = NEVER_THROTTLED
     changelog_reads: tuple[tuple[str, int, int, int], ...] = ()  # a restore consumer's last fetch: topic, partition, offset, high watermark
+    fetch_offsets: tuple[int, ...] = ()  # one for each of ``reads``; only from the consumers of a Streams application
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)

@@ -2,10 +2,19 @@
 
 from __future__ import annotations
 
-from typing import Literal, NamedTuple
+import re
+from typing import Final, Literal, NamedTuple
 
 TaskName = tuple[str, int]
 """Subtopology id and partition; Streams writes it as ``0_3``."""
+GLOBAL_CONSUMER: Final = "-global-consumer"
+"""The end of the client id that reads the topics of global stores."""
+_THREAD: Final = re.compile(rf"-(?:StreamThread|StateUpdater)-\d|{GLOBAL_CONSUMER}$")
+
+
+def instance_of(client_id: str) -> str:
+    """The ``client.id`` of the instance to which a consumer or producer of Streams belongs; empty for any other client."""
+    return client_id[: found.start()] if (found := _THREAD.search(client_id)) else ""
 
 
 class SubtopologyFacts(NamedTuple):

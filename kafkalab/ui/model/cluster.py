@@ -43,6 +43,7 @@ from kafkalab.ui.model.quorum import QuorumTracker
 from kafkalab.ui.model.rates import TimeSeries, is_sample_due
 from kafkalab.ui.model.replicas import ReplicaReports
 from kafkalab.ui.model.states import DOWN_STATES, NO_LEADER, NO_LEADER_YET, NODE_SIGNS, HealthLevel, NodeState, ReplicaRole, Sign, Tone
+from kafkalab.ui.model.streams import StreamsApplications
 from kafkalab.ui.model.timeline.faults import FaultNarrator
 from kafkalab.ui.model.timeline.groups import GroupNarrator
 from kafkalab.ui.model.timeline.handshakes import HandshakeNarrator
@@ -75,6 +76,7 @@ class ClusterModel:
         self.faults: Final = Faults()
         self.events: Final = EventHistory()
         self.ledger: Final = LedgerBook()
+        self.streams: Final = StreamsApplications()
         self.refusals: Final[dict[lv.RefusalsKey, lv.RefusalsLevel]] = {}  # those of a node stay when it has ended
         self.rules: tuple[RuleState, ...] = ()  # in the order in which they are tried
         self.held: Final[dict[lv.HeldKey, HeldRequest]] = {}
@@ -439,6 +441,7 @@ class ClusterModel:
         for key, group in kinds.get("group", ()):
             if group is None or not self.is_superseded(group.coordinator_id):
                 self._clients.members_changed(self._groups.update(key.group_id, group, now_ms, change))
+                self.streams.update(key.group_id, group, now_ms)
         self._groups.apply_offsets(kinds, change)
         self._transactions.apply_levels(kinds, change)
         self._clients.apply_levels(kinds, now_ms, change)
@@ -551,6 +554,7 @@ class ClusterModel:
         self._transactions.sample(self.now_ms, change)
         self._clients.sample(span_ms, self.now_ms, change)
         self._groups.sample(self.topics, self.now_ms, change)
+        self.streams.sample(self.connections.values(), self.partition, span_ms)
         self._clients.show_lags(self.groups.values(), change)
         change.parts.add(Part.RATES)
 

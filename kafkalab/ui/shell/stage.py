@@ -208,10 +208,10 @@ class Stage(QWidget):
         return self.tab.has_own_notice and self.tab.minimumSizeHint().height() <= self._scroll.height() + self._above.height()
 
     def tab_of(self, page: str) -> Tab:
-        """The tab of a page that was chosen last, or else its first."""
+        """The tab of a page that was chosen last, or else the first that is offered."""
         tabs = self.tabs[page]
         chosen = tabs.get(self._chosen.get(page, ""))
-        return chosen if chosen is not None and chosen.is_offered() else next(iter(tabs.values()))
+        return next(tab for tab in (chosen, *tabs.values()) if tab is not None and tab.is_offered())
 
     def all_tabs(self) -> Iterator[Tab]:
         """The tabs of all pages."""
@@ -260,7 +260,6 @@ class Stage(QWidget):
             for index, tab in enumerate(self.tabs[self.current].values()):
                 if index < self.bar.count() and self.bar.isTabVisible(index) != tab.is_offered():
                     self.bar.setTabVisible(index, tab.is_offered())
-                    self._show_corner()
                     self._show_corner()
         if self._shown is not None and self._shown is not self.tab:
             self.show_page(self.current)

@@ -8,8 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.cluster.attached.streams_groups import streams_facts, tasks_in
 from kafkalab.engine.cluster.attached.survey import BrokerSurvey
 from kafkalab.engine.coordinator.group.embedded import CONNECT_PROTOCOL_TYPE, decode_assignment, worker_url
+from kafkalab.engine.coordinator.group.streams_user_data import STREAMS_ASSIGNOR, classic_facts
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.levels import (
     GroupKey,
@@ -22,11 +24,17 @@ from kafkalab.engine.telemetry.levels import (
 )
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import ConsumerGroupDescribeResponse, DescribeGroupsResponse, OffsetFetchRequest
+    from kafkalab.engine.protocol.messages import (
+        ConsumerGroupDescribeResponse,
+        DescribeGroupsResponse,
+        OffsetFetchRequest,
+        StreamsGroupDescribeResponse,
+    )
 
 _MANY_GROUPS_SINCE: Final = 8
 """The version of OffsetFetch that takes several groups (KIP-709)."""
 _CONSUMER: Final = "consumer"
+_STREAMS: Final = "streams"
 
 
 def survey_groups(survey: BrokerSurvey, node_id: int) -> None:
@@ -41,6 +49,9 @@ def survey_groups(survey: BrokerSurvey, node_id: int) -> None:
     if names := by_type.pop(_CONSUMER, None):
         described = survey.ask(ApiKey.CONSUMER_GROUP_DESCRIBE, {"group_ids": names}, "groups")
         groups |= {one.group_id: _consumer(one, node_id) for one in described}
+    if names := by_type.pop(_STREAMS, None):
+        described = survey.ask(ApiKey.STREAMS_GROUP_DESCRIBE, {"group_ids": names, "include_topology_description": True}, "groups")
+        groups |= {one.group_id: _streams(one, node_id) for one in described}
     for group_type in by_type:
         survey.gaps[f"{group_type.title()}GroupDescribe"] = "UNSUPPORTED_VERSION"
     survey.levels.update((GroupKey(group_id), level) for group_id, level in groups.items())
@@ -69,6 +80,8 @@ def _classic(group: DescribeGroupsResponse.Group, node_id: int) -> GroupLevel:
         partitions = () if assignment is None else _flat(assignment.partitions.items())
         url = worker_url(one.member_metadata) if group.protocol_type == CONNECT_PROTOCOL_TYPE else ""
         members.append(_member(one, one.group_instance_id, partitions, worker_url=url))
+    is_streams = (group.protocol_type, group.protocol_data) == (_CONSUMER, STREAMS_ASSIGNOR)
+    threads = [(one.member_id, one.member_metadata, one.member_assignment) for one in group.members if is_streams]
     return GroupLevel(
         coordinator_id=node_id,
         state=group.group_state,
@@ -77,6 +90,7 @@ def _classic(group: DescribeGroupsResponse.Group, node_id: int) -> GroupLevel:
         protocol=group.protocol_data,
         leader_id="",
         members=tuple(members),
+        streams=classic_facts(group.group_id, threads) if threads else None,
     )
 
 
@@ -99,6 +113,30 @@ def _consumer(group: ConsumerGroupDescribeResponse.Group, node_id: int) -> Group
         ),
         group_type=_CONSUMER,
         assignment_epoch=group.assignment_epoch,
+    )
+
+
+def _streams(group: StreamsGroupDescribeResponse.Group, node_id: int) -> GroupLevel:
+    facts = streams_facts(group)
+    sources = {part.subtopology_id: part.source_topics + part.repartition_sources for part in facts.subtopologies}
+
+    def places(assignment: object) -> tuple[tuple[str, int], ...]:
+        return tuple(sorted((topic, number) for name, number in tasks_in(assignment) for topic in sources.get(name, ())))
+
+    return GroupLevel(
+        coordinator_id=node_id,
+        state=group.group_state,
+        generation=group.group_epoch,
+        protocol_type=_STREAMS,
+        protocol=getattr(group, "assignor_name", None) or "sticky",  # Before version 1 there was no other.
+        leader_id="",
+        members=tuple(
+            _member(one, one.instance_id, places(one.assignment), epoch=one.member_epoch, target=places(one.target_assignment))
+            for one in group.members
+        ),
+        group_type=_STREAMS,
+        assignment_epoch=group.assignment_epoch,
+        streams=facts,
     )
 
 

@@ -144,6 +144,20 @@ def encode_assignment(version: int, partitions: Mapping[str, Collection[int]]) -
     return b"".join(parts)
 
 
+def user_data_of(data: bytes, *, is_assignment: bool) -> bytes:
+    """What the assignor has added to a subscription or an assignment; empty when the bytes have another format."""
+    try:
+        if is_assignment:
+            pos = _partitions_by_topic(data, 2)[1]
+        else:
+            count, pos = _count(data, 2, 2)
+            for _ in range(count):
+                pos = _string(data, pos)[1]
+        return data[pos + 4 : _after_user_data(data, pos)]
+    except (_Malformed, struct.error, UnicodeDecodeError):
+        return b""
+
+
 def _after_user_data(data: bytes, pos: int) -> int:
     (length,) = _I32.unpack_from(data, pos)
     if length > len(data) - pos - 4:

@@ -20,6 +20,7 @@ from kafkalab.engine.coordinator.group.embedded import (
     worker_url,
 )
 from kafkalab.engine.coordinator.group.states import GroupState
+from kafkalab.engine.coordinator.group.streams_user_data import STREAMS_ASSIGNOR, classic_facts
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
 from kafkalab.engine.telemetry.events import CoordinatorLoaded, GroupStateChanged, OffsetMove, OffsetsReset
@@ -233,6 +234,11 @@ class GroupTelemetry:
 
     def _group_level(self, group: ClassicGroup) -> GroupLevel:
         is_consumer = group.protocol_type == CONSUMER_PROTOCOL_TYPE
+        threads = [
+            (member.member_id, member.protocols[0][1], member.assignment)
+            for member in group.members.values()
+            if is_consumer and member.protocols and member.protocols[0][0] == STREAMS_ASSIGNOR
+        ]
         return GroupLevel(
             coordinator_id=self._node_id,
             state=str(group.state),
@@ -254,6 +260,7 @@ class GroupTelemetry:
                 for member in group.members.values()
             ),
             coordinator_epoch=self._context.leader_epoch,
+            streams=classic_facts(group.group_id, threads) if threads else None,
         )
 
     def _offset_level(self, value: OffsetCommitValue) -> GroupOffsetLevel:

@@ -1,0 +1,65 @@
+"""The facts of a Streams application from the answer to StreamsGroupDescribe."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, Any
+
+from kafkalab.engine.common.endpoints import address_text
+from kafkalab.engine.common.errors import ApiError
+from kafkalab.engine.coordinator.group.streams.description import processors_of
+from kafkalab.engine.telemetry.streams import InstanceTasks, ProcessorFacts, StreamsFacts, SubtopologyFacts, TaskName
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import StreamsGroupDescribeResponse
+
+
+def streams_facts(group: StreamsGroupDescribeResponse.Group) -> StreamsFacts:
+    """The answer has no statuses, and no numbers of tasks: those follow from the target assignment."""
+    counts = {name: number + 1 for name, number in sorted(task for one in group.members for task in tasks_in(one.target_assignment))}
+    parts = () if group.topology is None else group.topology.subtopologies or ()
+    return StreamsFacts(
+        topology_epoch=0 if group.topology is None else group.topology.epoch,
+        subtopologies=tuple(
+            SubtopologyFacts(
+                subtopology_id=part.subtopology_id,
+                source_topics=part.source_topics,
+                repartition_sources=tuple(topic.name for topic in part.repartition_source_topics),
+                repartition_sinks=part.repartition_sink_topics,
+                changelogs=tuple(topic.name for topic in part.state_changelog_topics),
+                tasks=counts.get(part.subtopology_id, 0),
+            )
+            for part in parts
+        ),
+        processors=_processors(group),
+        members=tuple(
+            InstanceTasks(
+                member_id=one.member_id,
+                process_id=one.process_id,
+                endpoint="" if one.user_endpoint is None else address_text(one.user_endpoint.host, one.user_endpoint.port),
+                active=tasks_in(one.assignment),
+                standby=tasks_in(one.assignment, "standby"),
+                warmup=tasks_in(one.assignment, "warmup"),
+                offsets=_offsets(one.task_offsets),
+                end_offsets=_offsets(one.task_end_offsets),
+            )
+            for one in group.members
+        ),
+    )
+
+
+def tasks_in(assignment: Any, role: str = "active") -> tuple[TaskName, ...]:
+    """The tasks of one role in a current or a target assignment."""
+    return tuple(sorted((ids.subtopology_id, number) for ids in getattr(assignment, f"{role}_tasks") for number in ids.partitions))
+
+
+def _offsets(listed: Iterable[Any]) -> tuple[tuple[TaskName, int], ...]:
+    return tuple(sorted(((one.subtopology_id, one.partition), one.offset) for one in listed))
+
+
+def _processors(group: StreamsGroupDescribeResponse.Group) -> tuple[ProcessorFacts, ...]:
+    description = getattr(group, "topology_description", None)  # since version 1
+    try:
+        return () if description is None else processors_of(description)
+    except ApiError:
+        return ()

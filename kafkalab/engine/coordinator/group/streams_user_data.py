@@ -1,0 +1,82 @@
+"""What the classic protocol reveals of a Streams application: its processes, their tasks, and the topics that those read.
+
+Streams' own assignor puts that into the user data of subscriptions and assignments. It only serves to be shown, so data in another
+format is left out. The layouts are those of Kafka's ``SubscriptionInfoData`` and ``AssignmentInfo``, versions 3 to 11.
+"""
+
+from __future__ import annotations
+
+import struct
+import uuid
+from collections.abc import Iterable
+from io import BytesIO
+from typing import Any, Final
+
+from kafkalab.engine.coordinator.group.embedded import assigned_partitions, user_data_of
+from kafkalab.engine.telemetry.streams import InstanceTasks, StreamsFacts, SubtopologyFacts, TaskName
+
+STREAMS_ASSIGNOR: Final = "stream"
+VERSION_MIN: Final = 3
+"""Kafka 2.0. From it on, both begin with the version in use and the highest possible one."""
+NAMED_TOPOLOGIES_FROM: Final = 10
+LISTED_MAX: Final = 10_000
+"""Of tasks, and of a standby task's partitions; as many as a streams group may have tasks."""
+_REPARTITION_ENDINGS: Final = ("-repartition", "-subscription-registration-topic", "-subscription-response-topic")
+
+
+def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) -> StreamsFacts:
+    """:param members: the id, subscription and assignment of each."""
+    threads = []
+    sources: dict[str, set[str]] = {}
+    counts: dict[str, int] = {}
+    for member_id, subscription, assignment in members:
+        partitions = assigned_partitions(assignment)
+        active, standby = _tasks(user_data_of(assignment, is_assignment=True))
+        # The active tasks are listed once for each of the member's partitions, in the order of those.
+        for (name, number), (topic, _) in zip(active, partitions, strict=False):
+            sources.setdefault(name, set()).add(topic)
+            counts[name] = min(max(counts.get(name, 0), number + 1), LISTED_MAX)
+        process_id = _process_id(user_data_of(subscription, is_assignment=False)) or member_id
+        threads.append(InstanceTasks(member_id, process_id, active=tuple(sorted(set(active))), standby=tuple(sorted(standby))))
+    parts = []
+    for name, topics in sorted(sources.items()):
+        internal = {topic for topic in topics if topic.startswith(f"{group_id}-") and topic.endswith(_REPARTITION_ENDINGS)}
+        parts.append(SubtopologyFacts(name, tuple(sorted(topics - internal)), tuple(sorted(internal)), tasks=counts[name]))
+    return StreamsFacts(subtopologies=tuple(parts), members=tuple(threads))
+
+
+def _process_id(data: bytes) -> str:
+    return str(uuid.UUID(bytes=data[8:24])) if len(data) >= 24 and int.from_bytes(data[:4]) >= VERSION_MIN else ""
+
+
+def _tasks(data: bytes) -> tuple[list[TaskName], list[TaskName]]:
+    """The active and the standby tasks of an assignment."""
+    stream = BytesIO(data)
+
+    def read(layout: str) -> Any:
+        return struct.unpack(layout, stream.read(struct.calcsize(layout)))
+
+    def listed() -> range:
+        (count,) = read(">I")
+        if count > LISTED_MAX:
+            raise struct.error("too many")
+        return range(count)
+
+    def task() -> TaskName:
+        subtopology, partition = read(">II")
+        if version >= NAMED_TOPOLOGIES_FROM:
+            stream.read(2 * len(listed()))
+        return str(subtopology), partition
+
+    try:
+        version, _ = read(">ii")
+        if version < VERSION_MIN:
+            return [], []
+        active, standby = [task() for _ in listed()], []
+        for _ in listed():
+            standby.append(task())
+            for _ in listed():
+                stream.read(read(">H")[0] + 4)  # a topic and a partition
+    except struct.error:
+        return [], []
+    return active, standby

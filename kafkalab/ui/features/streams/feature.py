@@ -1,0 +1,34 @@
+"""Adds the tab Topology to the page of a group that is a Streams application."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import GROUP
+
+
+def install(context: WindowContext) -> None:
+    """Add the tab."""
+    visited: set[str] = set()
+
+    def chosen() -> str:
+        link = context.stage.pages[GROUP].subject
+        return link.name if link is not None and link.name in context.cluster.streams.by_id else ""
+
+    def build() -> QWidget:
+        from kafkalab.ui.features.streams.tab import TopologyTab
+
+        return TopologyTab(context, chosen)
+
+    def open_with_topology() -> None:
+        """The page's tab is remembered for all groups, so a user would not come upon this one."""
+        if (name := chosen()) and name not in visited and context.selection.link == Link.group(name):
+            visited.add(name)
+            context.stage.choose_tab(GROUP, "topology")
+
+    context.selection.changed.connect(open_with_topology)
+    tab = context.add_tab(GROUP, "topology", tr("Topology"), build, order=1, help_page="streams.md#the-page")
+    tab.is_offered = lambda: bool(chosen())

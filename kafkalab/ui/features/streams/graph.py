@@ -1,0 +1,159 @@
+"""An application's topology as a graph, as fine as its protocol and its clients reveal it. No Qt.
+
+With a description (KIP-1331) the graph has every processor. Without one, each sub-topology is one node. What cannot be told to belong
+to a particular sub-topology hangs on a node for any of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Final, Literal, NamedTuple
+
+from kafkalab.engine.telemetry.restores import CHANGELOG
+from kafkalab.engine.telemetry.streams import ProcessorFacts, SubtopologyFacts
+from kafkalab.ui.model.cluster import ClusterModel
+
+PROCESSORS_MAX: Final = 1_000
+"""The layout of more would hold up the window, so only their sub-topologies are drawn."""
+ANY: Final = "any"
+GLOBAL: Final = "global"
+"""The two parts of a graph that are no sub-topology."""
+
+
+class GraphNode(NamedTuple):
+    name: str
+    kind: Literal["topic", "source", "processor", "sink", "store", "tasks"]
+    """``tasks`` stands for all processors of a part."""
+    part: str
+    """The id of a sub-topology. A topic is in the part that reads it, or else in one that writes it."""
+
+
+class TopologyClues(NamedTuple):
+    """All from which a graph is made: while it is equal, so is the graph."""
+
+    application_id: str
+    subtopologies: tuple[SubtopologyFacts, ...] = ()
+    processors: tuple[ProcessorFacts, ...] = ()
+    outputs: tuple[str, ...] = ()  # topics that the application writes, without a known writer
+    changelogs: tuple[tuple[str, int], ...] = ()  # without a known sub-topology, and their numbers of partitions
+    global_topics: tuple[str, ...] = ()
+
+
+@dataclass(slots=True)
+class TopologyGraph:
+    """Records flow along an edge. One from a processor to a store means that the processor uses it."""
+
+    nodes: dict[GraphNode, str] = field(default_factory=dict)
+    """Each with the topic that has its records, if there is one."""
+    edges: dict[tuple[GraphNode, GraphNode], None] = field(default_factory=dict)
+
+
+def clues_of(cluster: ClusterModel, application_id: str) -> TopologyClues:
+    """What the model knows of an application's topology."""
+    application = cluster.streams.by_id[application_id]
+    parts, processors = application.facts.subtopologies, application.facts.processors
+    if 0 < len(processors) <= PROCESSORS_MAX:
+        return TopologyClues(application_id, parts, processors)
+    changelogs: dict[str, int] = {}
+    if application.level.group_type == "classic":
+        prefix = f"{application_id}-"
+        of_others = tuple(f"{other}-" for other in cluster.groups if other.startswith(prefix))
+        names = (name for name in cluster.topics if name.startswith(prefix) and name.endswith(CHANGELOG) and not name.startswith(of_others))
+        changelogs = {name: len(cluster.topics[name].partitions) for name in sorted(names)}
+    outputs = application.written.union(*(part.repartition_sources for part in parts))
+    outputs = outputs.difference(changelogs, *(part.repartition_sinks + part.changelogs for part in parts))
+    return TopologyClues(
+        application_id, parts, (), tuple(sorted(outputs)), tuple(changelogs.items()), tuple(sorted(application.global_topics))
+    )
+
+
+def graph_of(clues: TopologyClues) -> TopologyGraph:
+    """Successors that a description names but does not have are left out."""
+    builder = _GraphBuilder(clues.application_id)
+    if clues.processors:
+        builder.add_processors(clues.processors, clues.subtopologies)
+    else:
+        builder.add_subtopologies(clues)
+    return builder.with_topics()
+
+
+class _GraphBuilder:
+    def __init__(self, application_id: str) -> None:
+        self._prefix = f"{application_id}-"
+        self._graph = TopologyGraph()
+        self._reads: list[tuple[str, GraphNode]] = []
+        self._writes: list[tuple[str, GraphNode]] = []
+
+    def _add(self, node: GraphNode, *, reads: Iterable[str] = (), writes: Iterable[str] = ()) -> GraphNode:
+        self._graph.nodes.setdefault(node, "")
+        self._reads += ((topic, node) for topic in reads)
+        self._writes += ((topic, node) for topic in writes)
+        return node
+
+    def _add_store(self, part: str, changelog: str) -> GraphNode:
+        store = self._add(GraphNode(self._stem(changelog), "store", part), writes=[changelog])
+        self._graph.nodes[store] = changelog
+        return store
+
+    def _stem(self, topic: str) -> str:
+        """An internal topic is named after its store or operation."""
+        return topic.removeprefix(self._prefix).removesuffix(CHANGELOG).removesuffix("-repartition")
+
+    def add_processors(self, processors: Iterable[ProcessorFacts], parts: Iterable[SubtopologyFacts]) -> None:
+        graph, described = self._graph, {}
+        for one in processors:
+            node = GraphNode(one.name, one.role, GLOBAL if one.subtopology_id is None else one.subtopology_id)
+            described[one.name] = self._add(node, **{"reads" if one.role == "source" else "writes": one.topics}), one
+        # A global store, and a table whose topology is optimised, are restored from their source topic.
+        own_topics = {(part.subtopology_id, topic) for part in parts for topic in part.changelogs if topic in part.source_topics}
+        restored_from: dict[GraphNode, str] = {}
+        for node, one in described.values():
+            for successor, facts in (described[name] for name in one.successors if name in described):
+                graph.edges[node, successor] = None
+                if one.role == "source" and len(one.topics) == 1 and (node.part == GLOBAL or (node.part, *one.topics) in own_topics):
+                    restored_from |= {GraphNode(name, "store", successor.part): one.topics[0] for name in facts.stores}
+            for name in one.stores:
+                graph.edges[node, self._add(GraphNode(name, "store", node.part))] = None
+        for store in [node for node in graph.nodes if node.kind == "store"]:
+            graph.nodes[store] = restored_from.get(store) or restored_from.get(store._replace(part=GLOBAL), "")
+        for part in parts:
+            for changelog in part.changelogs:
+                if changelog not in part.source_topics:
+                    self._add_store(part.subtopology_id, changelog)
+
+    def add_subtopologies(self, clues: TopologyClues) -> None:
+        parts = clues.subtopologies
+
+        def tasks_of(candidates: list[SubtopologyFacts]) -> GraphNode:
+            name = candidates[0].subtopology_id if len(candidates) == 1 else ANY
+            return self._add(GraphNode(name, "tasks", name))
+
+        for part in parts:
+            node = self._add(tasks_of([part]), reads=part.source_topics + part.repartition_sources, writes=part.repartition_sinks)
+            for changelog in part.changelogs:
+                if changelog not in part.source_topics:
+                    self._graph.edges[node, self._add_store(node.part, changelog)] = None
+        for topic in clues.outputs:
+            self._add(tasks_of([part for part in parts if topic not in part.repartition_sources] or list(parts)), writes=[topic])
+        readers = {self._stem(topic): [part] for part in parts for topic in part.repartition_sources}
+        for changelog, partitions in clues.changelogs:
+            # An aggregation's store is named like its repartition topic. Any changelog has a partition for each task.
+            node = tasks_of(readers.get(self._stem(changelog)) or [part for part in parts if part.tasks == partitions])
+            self._graph.edges[node, self._add_store(node.part, changelog)] = None
+        if clues.global_topics:
+            self._add(GraphNode(GLOBAL, "tasks", GLOBAL), reads=clues.global_topics)
+
+    def with_topics(self) -> TopologyGraph:
+        graph, topics = self._graph, dict[str, GraphNode]()
+        for name, node in self._reads:
+            graph.edges[topics.setdefault(name, GraphNode(name, "topic", node.part)), node] = None
+        for name, node in self._writes:
+            graph.edges[node, topics.setdefault(name, GraphNode(name, "topic", node.part))] = None
+        graph.nodes |= {node: name for name, node in topics.items()}
+        return graph
+
+
+def part_order(part: str) -> tuple[bool, int, str]:
+    """Sub-topologies by number, then the others."""
+    return not part.isdigit(), len(part), part

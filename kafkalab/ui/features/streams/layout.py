@@ -1,0 +1,204 @@
+"""Places a topology's graph: a column for each sub-topology, in which records flow downwards. No Qt.
+
+In a column, a node's layer is the length of the longest path to it. An edge passes each layer in between at a waypoint, so it crosses
+no node. Sweeps down and up move each node towards the mean of its neighbours. An edge that leads to another column, or back, runs to
+the floor of its column, up the gutter, and along a lane above the columns.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from kafkalab.ui.features.streams.graph import GraphNode, TopologyGraph, part_order
+
+# In pixels.
+NODE_WIDTH: Final = 220
+LINE_HEIGHT, TWO_LINES_HEIGHT = 24, 38
+GAP: Final = 16
+LABEL_GAP: Final = 30
+"""Between layers, where an edge has its rate and lag."""
+TITLE_HEIGHT: Final = 26
+LANE: Final = 6
+"""Between parallel edges."""
+SWEEPS: Final = 5
+"""An odd number, so that the last one goes down."""
+WAYPOINTS_MAX: Final = 10_000
+"""Their number can grow with the square of the nodes. Further edges are drawn straight."""
+
+Point = tuple[float, float]
+Edge = tuple[GraphNode, GraphNode]
+_Slot = GraphNode | tuple[GraphNode, int]
+"""A node, or the waypoint in a layer that all edges to a node share."""
+
+
+class NodeBox(NamedTuple):
+    x: float
+    y: float
+    width: float
+    height: float
+
+    @property
+    def top(self) -> Point:
+        return self.x + self.width / 2, self.y
+
+    @property
+    def bottom(self) -> Point:
+        return self.x + self.width / 2, self.y + self.height
+
+
+@dataclass(slots=True)
+class GraphLayout:
+    boxes: dict[GraphNode, NodeBox] = field(default_factory=dict)
+    routes: dict[Edge, list[Point]] = field(default_factory=dict)
+    frames: dict[str, NodeBox] = field(default_factory=dict)
+    """The column of each part."""
+    width: float = 0.0
+    height: float = 0.0
+
+
+def lay_out(graph: TopologyGraph) -> GraphLayout:
+    """The result depends only on the graph, whose edges may form cycles."""
+    nodes: defaultdict[str, list[GraphNode]] = defaultdict(list)
+    edges: defaultdict[str, list[Edge]] = defaultdict(list)
+    for node in sorted(graph.nodes):
+        nodes[node.part].append(node)
+    for edge in sorted(graph.edges):
+        edges[edge[0].part].append(edge)
+    parts = sorted(nodes, key=part_order)
+    read = {start for start, _ in graph.edges if start.kind == "topic"}
+    columns, waypoints_left = [], WAYPOINTS_MAX
+    for part in parts:
+        columns.append(column := _Column(nodes[part], edges[part], read, waypoints_left))
+        waypoints_left -= sum(map(len, column.layers)) - len(nodes[part])
+    lanes = _lanes({(part, end) for part, column in zip(parts, columns, strict=True) for _, end in column.leaving}, parts)
+    lanes_y = GAP + TITLE_HEIGHT
+    top = lanes_y + (max(lanes.values()) * LANE + LABEL_GAP if lanes else LANE)
+    layout = GraphLayout(width=GAP)
+    for part, column in zip(parts, columns, strict=True):
+        left = layout.width
+        right, floor = column.place(left + GAP, top, layout)
+        tracks = {end: number * LANE for number, end in enumerate(dict.fromkeys(end for _, end in column.leaving))}
+        for start, end in column.leaving:
+            x, y, gutter = layout.routes[start, end][-1][0], floor + GAP / 2 + tracks[end], right + GAP * 1.5 + tracks[end]
+            layout.routes[start, end] += (x, y), (gutter, y), (gutter, lanes_y + lanes[part, end] * LANE)
+        extra = max(tracks.values(), default=0)
+        layout.frames[part] = NodeBox(left, GAP, right + GAP - left, floor + extra)
+        layout.width, layout.height = right + 2 * GAP + extra, max(layout.height, floor + extra + 2 * GAP)
+    for edge in (edge for column in columns for edge in column.leaving):
+        goal = layout.boxes[edge[1]].top
+        layout.routes[edge] += (goal[0], layout.routes[edge][-1][1]), goal
+    return layout
+
+
+def _lanes(edges: Iterable[tuple[str, GraphNode]], parts: Sequence[str]) -> dict[tuple[str, GraphNode], int]:
+    """For the edges from a part to a node, the first lane that is free between the two."""
+    numbers = {part: number for number, part in enumerate(parts)}
+    # A gutter lies between two columns.
+    spans = sorted((sorted((numbers[part] + 0.5, numbers[end.part])), part, end) for part, end in edges)
+    lanes, taken_until = {}, list[float]()
+    for (begin, until), part, end in spans:
+        lane = next((number for number, taken in enumerate(taken_until) if taken < begin), len(taken_until))
+        taken_until[lane : lane + 1] = [until]
+        lanes[part, end] = lane
+    return lanes
+
+
+class _Column:
+    """:param read: the topics that have a reader. They are at the top, whatever writes them."""
+
+    def __init__(self, nodes: Sequence[GraphNode], edges: Sequence[Edge], read: set[GraphNode], waypoints_left: int) -> None:
+        depths = _depths(nodes, [edge for edge in edges if edge[1].part == edge[0].part and edge[1] not in read])
+        self.layers: list[list[_Slot]] = [[] for _ in range(max(depths.values()) + 1)]
+        self.leaving = {edge: None for edge in edges if depths.get(edge[1], -1) <= depths[edge[0]]}
+        self._chains: dict[Edge, list[_Slot]] = {}
+        self._above: defaultdict[_Slot, dict[_Slot, None]] = defaultdict(dict)
+        self._below: defaultdict[_Slot, dict[_Slot, None]] = defaultdict(dict)
+        for node in nodes:
+            self.layers[depths[node]].append(node)
+        for start, end in edges:
+            is_leaving = (start, end) in self.leaving
+            passed = range(depths[start] + 1, len(self.layers) if is_leaving else depths[end])
+            waypoints = [(end, depth) for depth in passed] if len(passed) <= waypoints_left else []
+            waypoints_left -= len(waypoints)
+            for waypoint in waypoints:
+                if waypoint not in self._above:
+                    self.layers[waypoint[1]].append(waypoint)
+            chain = self._chains[start, end] = [start, *waypoints, *(() if is_leaving else (end,))]
+            for upper, lower in pairwise(chain):
+                self._below[upper][lower] = self._above[lower][upper] = None
+
+    def _centres(self) -> dict[_Slot, float]:
+        centres: dict[_Slot, float] = {}
+        for sweep in range(SWEEPS):
+            layers, neighbours = (self.layers[::-1], self._below) if sweep % 2 else (self.layers, self._above)
+            for layer in layers:
+                wanted = {
+                    slot: sum(centres[one] for one in near) / len(near) if (near := neighbours[slot]) else centres.get(slot, 0.0)
+                    for slot in layer
+                }
+                layer.sort(key=wanted.__getitem__)
+                centres.update(zip(layer, _spread([wanted[slot] for slot in layer], [_width(slot) for slot in layer]), strict=True))
+        return centres
+
+    def place(self, left: float, top: float, layout: GraphLayout) -> Point:
+        """Add the boxes and routes. Returns the lower right corner."""
+        centres, boxes, y = self._centres(), {}, top
+        shift = left - min(centre - _width(slot) / 2 for slot, centre in centres.items())
+        for depth, layer in enumerate(self.layers):
+            nodes = [slot for slot in layer if isinstance(slot, GraphNode)]
+            has_topic = any(node.kind == "topic" for node in nodes)
+            y += 0 if not depth else LABEL_GAP if has_topic or depth == 1 else GAP
+            height = max(map(_height, nodes), default=0)
+            for slot in layer:
+                own = _height(slot) if isinstance(slot, GraphNode) else height
+                boxes[slot] = NodeBox(shift + centres[slot] - _width(slot) / 2, y + (height - own) / 2, _width(slot), own)
+            layout.boxes |= {node: boxes[node] for node in nodes}
+            y += height
+        for edge, chain in self._chains.items():
+            points = [point for slot in chain for point in (boxes[slot].top, boxes[slot].bottom)]
+            layout.routes[edge] = points[1:] if edge in self.leaving else points[1:-1]
+        return max(box.x + box.width for box in boxes.values()), y
+
+
+def _width(slot: _Slot) -> float:
+    return NODE_WIDTH if isinstance(slot, GraphNode) else 0
+
+
+def _height(node: GraphNode) -> float:
+    return TWO_LINES_HEIGHT if node.kind in ("topic", "store", "tasks") else LINE_HEIGHT
+
+
+def _depths(nodes: Sequence[GraphNode], edges: Sequence[Edge]) -> dict[GraphNode, int]:
+    """The longest path to each node. Paths end where they enter a cycle."""
+    depths, awaited = dict.fromkeys(nodes, 0), dict.fromkeys(nodes, 0)
+    successors: defaultdict[GraphNode, list[GraphNode]] = defaultdict(list)
+    for start, end in edges:
+        successors[start].append(end)
+        awaited[end] += 1
+    ready = [node for node in nodes if not awaited[node]]
+    while ready:
+        for end in successors[node := ready.pop()]:
+            depths[end] = max(depths[end], depths[node] + 1)
+            awaited[end] -= 1
+            if not awaited[end]:
+                ready.append(end)
+    return depths
+
+
+def _spread(wanted: Sequence[float], widths: Sequence[float]) -> list[float]:
+    """The centres nearest to the wanted ones at which slots keep their order and a gap: pool-adjacent-violators."""
+    packed = [0.0]
+    for one, other in pairwise(widths):
+        packed.append(packed[-1] + (one + other) / 2 + GAP)
+    pools: list[tuple[float, int]] = []  # of neighbours that touch: the sum of their shifts from ``packed``, and their number
+    for centre, offset in zip(wanted, packed, strict=False):
+        total, count = centre - offset, 1
+        while pools and pools[-1][0] / pools[-1][1] > total / count:
+            total, count = total + pools[-1][0], count + pools.pop()[1]
+        pools.append((total, count))
+    shifts = (total / count for total, count in pools for _ in range(count))
+    return [shift + offset for shift, offset in zip(shifts, packed, strict=False)]

@@ -1,0 +1,88 @@
+"""A picture that may be far larger than its widget. Only the part in sight is drawn."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
+from PySide6.QtGui import QPainter, QResizeEvent, QWheelEvent
+from PySide6.QtWidgets import QGridLayout, QScrollBar
+
+from kafkalab.ui.model.changes import ChangeSet
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.theme.tokens import ROW_HEIGHT
+from kafkalab.ui.widgets.painted_view import PaintedView
+from kafkalab.ui.widgets.painting import colour
+
+
+class ScrolledPicture(PaintedView):
+    """Subclasses draw in the coordinates of the content. Their tab tells them when that changes."""
+
+    def __init__(self, model: ClusterModel, name: str) -> None:
+        super().__init__(model)
+        self.setAccessibleName(name)
+        self.scale = 1.0
+        self.across, self.down = QScrollBar(Qt.Orientation.Horizontal), QScrollBar(Qt.Orientation.Vertical)
+        self.with_bars = QGridLayout()
+        """Put this into a layout, and not the picture itself."""
+        self.with_bars.setSpacing(0)
+        self.with_bars.addWidget(self, 0, 0)
+        self.with_bars.setRowStretch(0, 1)
+        for bar, row in ((self.across, 1), (self.down, 0)):
+            # The content's size may depend on the widget's, so a bar that took its room only when needed could flicker.
+            policy = bar.sizePolicy()
+            policy.setRetainSizeWhenHidden(True)
+            bar.setSizePolicy(policy)
+            bar.setSingleStep(ROW_HEIGHT)
+            bar.setAccessibleName(name)
+            bar.valueChanged.connect(self.invalidate)
+            self.with_bars.addWidget(bar, row, 1 - row)
+
+    def measure(self) -> QSizeF:
+        """The size of the content. A subclass may set its scale here."""
+        raise NotImplementedError
+
+    def draw_content(self, painter: QPainter, in_sight: QRectF) -> None:
+        raise NotImplementedError
+
+    def content_changed(self) -> None:
+        size = self.measure() * self.scale
+        for bar, needed, room in ((self.across, size.width(), self.width()), (self.down, size.height(), self.height())):
+            bar.setRange(0, max(int(needed) - room, 0))
+            bar.setPageStep(room)
+            bar.setVisible(bar.maximum() > 0)
+        self.invalidate()
+
+    @property
+    def scrolled(self) -> QPointF:
+        return QPointF(self.across.value(), self.down.value())
+
+    def on_screen(self, rect: QRectF) -> QRectF:
+        """A rectangle of the content in the widget's coordinates."""
+        return QRectF(rect.topLeft() * self.scale - self.scrolled, rect.size() * self.scale)
+
+    def scroll_by(self, step: QPointF) -> None:
+        self.across.setValue(round(self.across.value() + step.x()))
+        self.down.setValue(round(self.down.value() + step.y()))
+
+    def draw_picture(self, painter: QPainter, ratio: float) -> None:
+        painter.fillRect(self.rect(), colour(self.theme.bg))
+        painter.save()
+        painter.translate(-self.scrolled)
+        painter.scale(self.scale, self.scale)
+        self.draw_content(painter, QRectF(self.scrolled / self.scale, QSizeF(self.size()) / self.scale))
+        painter.restore()
+
+    def apply_change(self, change: ChangeSet) -> None:
+        """Nothing moves between two refreshes of the tab."""
+
+    def sizeHint(self) -> QSize:
+        return QSize(200, 200)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.content_changed()
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        # A wheel's notch is 120; a touchpad reports pixels.
+        step = QPointF(event.pixelDelta()) if not event.pixelDelta().isNull() else QPointF(event.angleDelta()) / 2
+        is_sideways = event.modifiers() & Qt.KeyboardModifier.ShiftModifier and not step.x()
+        self.scroll_by(-QPointF(step.y(), 0) if is_sideways else -step)

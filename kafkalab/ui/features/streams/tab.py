@@ -1,0 +1,75 @@
+"""The tab Topology: an application's graph beside its tasks."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+
+from PySide6.QtCore import QAbstractItemModel
+
+from kafkalab.ui.features.streams.graph import GraphNode, TopologyClues, clues_of, graph_of
+from kafkalab.ui.features.streams.graph_picture import SHOW_RECORDS, GraphPicture
+from kafkalab.ui.features.streams.tasks_picture import TasksPicture, task_cards
+from kafkalab.ui.features.streams.words import ApplicationWords, coarseness, part_title
+from kafkalab.ui.itemmodels.tables import text_table
+from kafkalab.ui.language import tr
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.theme.tokens import DOCK_PADDING
+from kafkalab.ui.widgets.basic import ElidedLabel
+from kafkalab.ui.widgets.boxes import hbox, vbox
+
+
+class TopologyTab(StageView):
+    """:param chosen: gives the id of the application on show, or an empty one."""
+
+    PARTS = (Part.GROUPS, Part.TOPICS, Part.RATES)
+
+    def __init__(self, context: WindowContext, chosen: Callable[[], str]) -> None:
+        super().__init__()
+        self._cluster, self._chosen = context.cluster, chosen
+        self._clues = TopologyClues("")
+        self.picture = self.exported_picture = GraphPicture(context.cluster)
+        self.tasks = TasksPicture(context.cluster)
+        self.note = ElidedLabel(role="muted")
+        self.note.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 0)
+        vbox(self.note, (hbox((self.picture.with_bars, 1), self.tasks.with_bars, spacing=0), 1), on=self, margins=0, spacing=0)
+        context.adopt(self.picture)
+        context.adopt(self.tasks)
+        context.notice_handlers[SHOW_RECORDS] = lambda link: show_records(context, link.name)
+        context.selection.changed.connect(self._refresh_when_seen)
+
+    def refresh(self) -> None:
+        super().refresh()
+        cluster, picture, name = self._cluster, self.picture, self._chosen()
+        clues = clues_of(cluster, name) if name else TopologyClues("")
+        if clues != self._clues:
+            if clues.application_id != self._clues.application_id:
+                picture.scroll_by(-picture.scrolled)
+            self._clues = clues
+            picture.set_graph(graph_of(clues))
+        words = picture.words = ApplicationWords(cluster, name, picture.graph) if name else None
+        self.tasks.cards = [] if words is None else task_cards(words, cluster.now_ms)
+        self.note.set_text(note := "" if words is None else coarseness(words.application))
+        self.note.setVisible(bool(note))
+        picture.content_changed()
+        self.tasks.content_changed()
+
+    def facts_table(self) -> QAbstractItemModel:
+        """A row for each node and each instance."""
+        graph, words, rows = self.picture.graph, self.picture.words, []
+        if words is None:
+            return text_table((), ())
+        successors: defaultdict[GraphNode, list[str]] = defaultdict(list)
+        for start, end in graph.edges:
+            successors[start].append(end.name)
+        ends = {end for _, end in graph.edges}
+        for node in self.picture.placed.boxes:
+            written = words.writing(node.name) if node.kind == "topic" and node in ends else ""
+            read = words.reading(node.name) if node.kind == "topic" and node in successors else ""
+            name = words.name(node) if node.kind == "tasks" else node.name
+            rows.append([part_title(node.part), name, words.detail(node), ", ".join(successors.get(node, ())), written, read])
+        rows += [["", card.title, "; ".join(card.sentences), "", "", ""] for card in self.tasks.cards]
+        return text_table([tr("Sub-topology"), tr("Name"), tr("State"), tr("Leads to"), tr("Written"), tr("Read")], rows)

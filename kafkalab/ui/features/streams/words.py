@@ -1,0 +1,121 @@
+"""What the page says of an application's nodes and tasks, for its pictures and its table alike. No Qt."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+from kafkalab.engine.telemetry.restores import StoreRestore
+from kafkalab.engine.telemetry.streams import TaskName
+from kafkalab.ui.features.streams.graph import ANY, GLOBAL, PROCESSORS_MAX, GraphNode, TopologyGraph
+from kafkalab.ui.language import tr, trn
+from kafkalab.ui.model.cluster import ClusterModel
+from kafkalab.ui.model.streams import StreamsApplication
+from kafkalab.ui.theme.formats import UNKNOWN, format_count, format_rate
+
+
+def task_names(tasks: Iterable[TaskName]) -> list[str]:
+    """``0_3``, in order."""
+    return [f"{part}_{number}" for part, number in sorted(tasks, key=lambda task: (len(task[0]), task))]
+
+
+def part_title(part: str) -> str:
+    if part in (ANY, GLOBAL):
+        return tr("Global stores") if part == GLOBAL else tr("Sub-topology not known")
+    return tr("Sub-topology {id}").format(id=part)
+
+
+def coarseness(application: StreamsApplication) -> str:
+    """Why the graph has no processors; empty if it has them."""
+    if application.level.group_type == "classic":
+        return tr("The classic protocol reveals no processors. With group.protocol=streams, clients of Kafka 4.4 and later send them.")
+    if len(application.facts.processors) > PROCESSORS_MAX:
+        return tr("The topology has more than {count} processors, so they are not drawn.").format(count=format_count(PROCESSORS_MAX))
+    return (
+        ""
+        if application.facts.processors
+        else tr("The coordinator does not have the processors. Clients of Kafka 4.4 and later send them.")
+    )
+
+
+class ApplicationWords:
+    """The figures of one moment."""
+
+    def __init__(self, cluster: ClusterModel, application_id: str, graph: TopologyGraph) -> None:
+        self._cluster, self._graph, self._prefix = cluster, graph, f"{application_id}-"
+        self.application = cluster.streams.by_id[application_id]
+        self.restores = list(self.application.all_restores())
+        parts = self.application.facts.subtopologies
+        self._task_counts = {part.subtopology_id: part.tasks for part in parts}
+        self._repartitions = {topic for part in parts for topic in part.repartition_sources}
+        self._changelogs = {end.name for start, end in graph.edges if start.kind == "store"}
+        self._lags: Counter[str] = Counter()
+        for place in cluster.groups[application_id].partitions.values():
+            if place.committed >= 0:
+                self._lags[place.topic] += place.lag
+        for (topic, number), offset in self.application.positions.items():
+            # A global store commits no offsets.
+            if topic in self.application.global_topics and (partition := cluster.partition(topic, number)):
+                self._lags[topic] += max(partition.high_watermark - offset, 0)
+
+    def is_internal(self, topic: str) -> bool:
+        return topic in self._repartitions or topic in self._changelogs
+
+    def frame_title(self, part: str) -> str:
+        count = self._task_counts.get(part)
+        return f"{part_title(part)} · {trn('{n} task', '{n} tasks', count)}" if count else part_title(part)
+
+    def name(self, node: GraphNode) -> str:
+        """Internal topics all begin with the application's id, which is left out."""
+        if node.kind == "tasks":
+            return tr("one of the sub-topologies") if node.part == ANY else part_title(node.part)
+        return node.name.removeprefix(self._prefix) if node.kind == "topic" and self.is_internal(node.name) else node.name
+
+    def detail(self, node: GraphNode) -> str:
+        """What a node is, and its state."""
+        if node.kind == "topic":
+            if (topic := self._cluster.topics.get(node.name)) is None:
+                return tr("not created yet") if self.is_internal(node.name) else tr("does not exist")
+            kind = tr("changelog") if node.name in self._changelogs else tr("repartition") if self.is_internal(node.name) else tr("topic")
+            return f"{kind} · {trn('{n} partition', '{n} partitions', len(topic.partitions))}"
+        if node.kind == "store":
+            if restores := self.restores_of(node):
+                share = f"{int(min(map(self.progress, restores)) * 100)} %"
+                return trn("restoring in {n} task · {share}", "restoring in {n} tasks · {share}", len(restores), share=share)
+            return tr("store") if self._graph.nodes[node] else tr("store without a changelog")
+        return {"source": tr("source"), "sink": tr("sink"), "processor": tr("processor"), "tasks": tr("processors not shown")}[node.kind]
+
+    def restores_of(self, store: GraphNode) -> list[StoreRestore]:
+        changelog = self._graph.nodes[store]
+        return [one for one in self.restores if changelog and (one.topic == changelog if one.topic else one.task[0] == store.part)]
+
+    def progress(self, restore: StoreRestore) -> float:
+        """From 0 to 1."""
+        partition = self._cluster.partition(restore.topic, restore.partition)
+        start = 0 if partition is None else min(partition.log_start_offset, restore.offset)
+        return (restore.offset - start) / (restore.end_offset - start)
+
+    def restore_line(self, restore: StoreRestore) -> str:
+        return tr("{task} restores · {share} % · {left} to go").format(
+            task=task_names([restore.task])[0],
+            share=int(self.progress(restore) * 100),
+            left=format_count(restore.end_offset - restore.offset),
+        )
+
+    def reading(self, topic: str) -> str:
+        """The label of the edge from a topic: how fast the application fetches it, and the lag."""
+        if topic not in self._cluster.topics:
+            return ""
+        lag = tr("lag {lag}").format(lag=format_count(self._lags[topic]) if topic in self._lags else UNKNOWN)
+        if self.application.connected is None:
+            return lag
+        meter = self.application.read_rates.get(topic)
+        return f"{format_rate(0 if meter is None else meter.rate)} · {lag}"
+
+    def writing(self, topic: str) -> str:
+        """The label of the edges to a topic: how fast it grows, and of a changelog how far restoring stores are behind."""
+        if (known := self._cluster.topics.get(topic)) is None:
+            return ""
+        rate = format_rate(sum(partition.records.rate for partition in known.partitions.values()))
+        left = sum(one.end_offset - one.offset for one in self.restores if one.topic == topic)
+        return f"{rate} · {tr('lag {lag}').format(lag=format_count(left))}" if left else rate

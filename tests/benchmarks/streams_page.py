@@ -1,0 +1,53 @@
+"""The page of a Streams application: the layout of 200 processors, and the time from a real application's join to its graph.
+
+python -m tests.benchmarks.streams_page [--no-java]
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import tempfile
+import time
+from pathlib import Path
+from random import Random
+from statistics import median
+from typing import Final
+
+from PySide6.QtWidgets import QApplication
+
+from kafkalab.ui.features.streams.graph import PROCESSORS_MAX, graph_of
+from kafkalab.ui.features.streams.graph_picture import GraphPicture
+from kafkalab.ui.model.cluster import ClusterModel
+from tests.support.window.topologies import APPLICATIONS, random_topology, running_topologies, watch_joining
+
+SEEDS: Final = 10
+
+
+def measure_layouts() -> None:
+    """From the description to the paths that are painted."""
+    picture = GraphPicture(ClusterModel())
+    for processors, parts in ((200, 1), (200, 10), (PROCESSORS_MAX, 1)):
+        spans_ms = []
+        for seed in range(SEEDS):
+            clues, began = random_topology(Random(seed), processors, parts), time.perf_counter()
+            picture.set_graph(graph_of(clues))
+            spans_ms.append((time.perf_counter() - began) * 1000)
+        print(f"{processors} processors in {parts} sub-topologies: median {median(spans_ms):.1f} ms, longest {max(spans_ms):.1f} ms")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--no-java", action="store_true")
+    given = parser.parse_args()
+    os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
+    QApplication([])
+    measure_layouts()
+    if not given.no_java:
+        with tempfile.TemporaryDirectory() as folder, running_topologies(Path(folder), {}) as (live, program):
+            for name in APPLICATIONS:
+                print(f"{name}: drawn {watch_joining(live, program, name):.0f} ms after its join")
+
+
+if __name__ == "__main__":
+    main()

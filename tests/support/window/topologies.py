@@ -1,0 +1,128 @@
+"""Topologies for the page of a Streams application: real ones in a JVM, large ones from a seed, and a reader of what was drawn."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from itertools import combinations
+from pathlib import Path
+from random import Random
+from typing import Final, cast
+
+from kafkalab import Lab
+from kafkalab.engine.telemetry.streams import ProcessorFacts, SubtopologyFacts
+from kafkalab.ui.features.streams.graph import GLOBAL, GraphNode, TopologyClues
+from kafkalab.ui.features.streams.layout import GraphLayout
+from kafkalab.ui.features.streams.tab import TopologyTab
+from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.stage import GROUP
+from tests.support.apache import apache_kafka
+from tests.support.clients.program import Program
+from tests.support.window.live_window import LiveWindow, open_window
+
+APPLICATIONS: Final = ("count", "joins", "windows", "global", "processors")
+CLIENT_VERSION: Final = "4.4.0"
+"""The first that sends the description."""
+QUICK_GROUPS: Final = {
+    "offsets.topic.num.partitions": 1,
+    "group.initial.rebalance.delay.ms": 0,
+    "group.streams.initial.rebalance.delay.ms": 0,
+    "group.streams.min.heartbeat.interval.ms": 500,
+    "group.streams.heartbeat.interval.ms": 500,
+}
+Picture = tuple[set[GraphNode], set[tuple[GraphNode, GraphNode]]]
+
+
+def topology_tab(context: WindowContext) -> TopologyTab:
+    return cast("TopologyTab", context.content(GROUP, "topology"))
+
+
+@contextmanager
+def running_topologies(folder: Path, config: Mapping[str, int]) -> Iterator[tuple[LiveWindow, Program]]:
+    """A window on a cluster against which ``StreamsTopologies.java`` has just been started."""
+    source = Path(__file__).parents[2] / "conformance" / "java" / "StreamsTopologies.java"
+    jars = apache_kafka.classpath(CLIENT_VERSION, "streams-tests")
+    with Lab(brokers=1, controllers=1, port=0, config=config) as lab, open_window(lab, folder) as live:
+        for topic in (*"abcdef", "out"):
+            lab.create_topic(topic, partitions=2, replication_factor=1)
+        command = apache_kafka.java_client(str(source), lab.bootstrap_servers, str(folder / "state"), jars=jars)
+        command.insert(1, f"-Djava.io.tmpdir={folder}")
+        with Program(command, folder / "topologies.log") as program:
+            yield live, program
+
+
+def watch_joining(live: LiveWindow, program: Program, name: str) -> float:
+    """Open an application's page as soon as it has joined. Returns the milliseconds from the join to the frame with its processors."""
+    cluster = live.context.cluster
+    live.wait(lambda: name in cluster.streams.by_id or not program.is_running, 180)
+    joined_ms = next(row.at_ms for row in cluster.timeline if row.link == Link.group(name))
+    live.context.show_link(Link.group(name))
+    picture = topology_tab(live.context).picture
+    # Regions are made while the picture is painted.
+    live.wait(
+        lambda: any(
+            one.action and one.action.subject in picture.placed.boxes and one.action.subject.kind == "source" for one in picture.regions
+        )
+    )
+    return time.time() * 1000 - joined_ms
+
+
+def drawn(layout: GraphLayout) -> Picture:
+    """The nodes, and the edges as the ends of their lines show them. No node covers another or leaves its frame."""
+    for one, other in combinations(layout.boxes.values(), 2):
+        assert (
+            one.x + one.width <= other.x
+            or other.x + other.width <= one.x
+            or one.y + one.height <= other.y
+            or other.y + other.height <= one.y
+        )
+    for node, box in layout.boxes.items():
+        frame = layout.frames[node.part]
+        assert frame.x < box.x < box.x + box.width < frame.x + frame.width <= layout.width
+        assert frame.y < box.y < box.y + box.height < frame.y + frame.height <= layout.height
+    by_bottom, by_top = ({getattr(box, side): node for node, box in layout.boxes.items()} for side in ("bottom", "top"))
+    return set(layout.boxes), {(by_bottom[route[0]], by_top[route[-1]]) for route in layout.routes.values()}
+
+
+def described(text: str) -> Picture:
+    """The text of ``Topology.describe()``. It does not say to which part a topic belongs, so topics have none."""
+    nodes: dict[str, GraphNode] = {}
+    edges: set[tuple[GraphNode, GraphNode]] = set()
+    arrows: list[tuple[str, str]] = []
+    part = name = ""
+    for line in map(str.strip, text.splitlines()):
+        if found := re.match(r"Sub-topology: (\d+)( for global store)?", line):
+            part = GLOBAL if found[2] else found[1]
+        elif found := re.fullmatch(r"(Source|Processor|Sink): (\S+) \((topics|topic|stores|extractor class): \[?(.*?)\]?\)", line):
+            name = found[2]
+            node = nodes[name] = GraphNode(name, found[1].lower(), part)
+            for other in filter(None, found[4].split(", ") if found[3] != "extractor class" else ()):
+                end = GraphNode(other, "store", part) if found[3] == "stores" else GraphNode(other, "topic", "")
+                edges.add((end, node) if found[1] == "Source" else (node, end))
+        elif line.startswith("--> ") and line != "--> none":
+            arrows += ((name, other) for other in line[4:].split(", "))
+    edges |= {(nodes[start], nodes[end]) for start, end in arrows}
+    return {*nodes.values(), *(node for edge in edges for node in edge)}, edges
+
+
+def random_topology(rng: Random, processors: int, parts: int) -> TopologyClues:
+    """Chains that branch and merge, with a store at every fifth processor. Each part feeds the next, and the last one any."""
+    facts, subtopologies = [], []
+    for part in range(parts):
+        names = [f"PROCESSOR-{part}-{number}" for number in range(processors // parts)]
+        successors: dict[str, set[str]] = {name: set() for name in names}
+        for number, name in enumerate(names[1:], 1):
+            for parent in rng.choices(names[max(number - 6, 0) : number], k=rng.choice((1, 1, 1, 2))):
+                successors[parent].add(name)
+        stores = {name: (f"store-{part}-{rng.randrange(len(names))}",) for name in names[1::5] if successors[name]}
+        for name, following in successors.items():
+            role = "source" if name == names[0] else "processor" if following else "sink"
+            topic = part if role == "source" else part + 1 if part + 1 < parts else rng.randrange(parts + 1)
+            topics = () if role == "processor" else (f"topic-{topic}",)
+            facts.append(ProcessorFacts(name, role, str(part), topics, stores.get(name, ()), tuple(sorted(following))))
+        changelogs = tuple(sorted({f"app-{store}-changelog" for (store,) in stores.values()}))
+        subtopologies.append(SubtopologyFacts(str(part), (f"topic-{part}",), changelogs=changelogs))
+    return TopologyClues("app", tuple(subtopologies), tuple(facts))
