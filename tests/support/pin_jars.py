@@ -14,6 +14,8 @@ from pathlib import Path
 
 LOGGER = "org.slf4j:slf4j-simple:1.7.36"
 ARTIFACTS = {"connect": ("connect-runtime", "connect-json", "connect-file"), "word-count": ("kafka-streams-examples",)}
+NEWER = {"word-count": ("org.apache.kafka:kafka-streams:4.4.0", "org.apache.kafka:kafka-clients:4.4.0")}
+"""Streams sends the description of its topology since 4.4, whose examples are not in Maven Central."""
 REPOSITORY = Path.home() / ".m2" / "repository"
 
 
@@ -37,7 +39,7 @@ def line_of(jar: Path) -> str:
 
 def main(version: str) -> None:
     for name, artifacts in ARTIFACTS.items():
-        jars = resolve([*(f"org.apache.kafka:{artifact}:{version}" for artifact in artifacts), LOGGER])
+        jars = resolve([*NEWER.get(name, ()), *(f"org.apache.kafka:{artifact}:{version}" for artifact in artifacts), LOGGER])
         head = f"# Coordinates, bytes and SHA-256. Written by: python -m tests.support.pin_jars {version}\n"
         (Path(__file__).parents[2] / "resources" / "java" / f"{name}.txt").write_text(head + "".join(map(line_of, jars)))
 
