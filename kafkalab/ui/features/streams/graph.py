@@ -26,7 +26,7 @@ class GraphNode(NamedTuple):
     kind: Literal["topic", "source", "processor", "sink", "store", "tasks"]
     """``tasks`` stands for all processors of a part."""
     part: str
-    """The id of a sub-topology. A topic is in the part that reads it, or else in one that writes it."""
+    """The id of a sub-topology. A topic is in the part that reads it, or else in each that writes it."""
 
 
 class TopologyClues(NamedTuple):
@@ -149,8 +149,8 @@ class _GraphBuilder:
         for name, node in self._reads:
             graph.edges[topics.setdefault(name, GraphNode(name, "topic", node.part)), node] = None
         for name, node in self._writes:
-            graph.edges[node, topics.setdefault(name, GraphNode(name, "topic", node.part))] = None
-        graph.nodes |= {node: name for name, node in topics.items()}
+            graph.edges[node, topics.get(name) or GraphNode(name, "topic", node.part)] = None
+        graph.nodes |= {node: node.name for edge in graph.edges for node in edge if node.kind == "topic"}
         return graph
 
 

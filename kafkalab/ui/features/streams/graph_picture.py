@@ -23,6 +23,7 @@ from kafkalab.ui.widgets.painting import CENTRE, colour, draw_name, draw_text, l
 from kafkalab.ui.widgets.regions import HitRegion, Shape
 
 SHOW_RECORDS: Final = "streams.records"
+ARROW_PX: Final = 6
 FITTED_MIN: Final = 0.75
 """A graph shrinks to fit its width only while its texts can be read."""
 SCALE_MIN, SCALE_MAX, SCALE_STEP = 0.2, 2.0, 1.15
@@ -63,7 +64,6 @@ class GraphPicture(ScrolledPicture):
         for area, path, end in self._paths:
             if area.intersects(in_sight):
                 self._draw_edge(painter, path, is_use=end.kind == "store")
-        starts, ends = ({edge[side] for edge in self.graph.edges} for side in (0, 1))
         # Arrow keys lead to nodes beyond the border too.
         in_reach = in_sight.adjusted(-in_sight.width(), -in_sight.height(), in_sight.width(), in_sight.height())
         for node, box in self.placed.boxes.items():
@@ -71,10 +71,8 @@ class GraphPicture(ScrolledPicture):
                 self._add_region(node, rect, words)
             if rect.adjusted(0, -LINE_HEIGHT, 0, LINE_HEIGHT).intersects(in_sight):
                 self._draw_node(painter, node, rect, words)
-                if node.kind == "topic" and node in ends:
-                    self._draw_label(painter, rect, rect.top() - 12, words.writing(node.name))
-                if node.kind == "topic" and node in starts:
-                    self._draw_label(painter, rect, rect.bottom() + 11, words.reading(node.name))
+                self._draw_label(painter, rect, rect.top() - 12, words.writing(node))
+                self._draw_label(painter, rect, rect.bottom() + 11, words.reading(node))
 
     def _draw_edge(self, painter: QPainter, path: QPainterPath, *, is_use: bool) -> None:
         painter.strokePath(path, pen(self.theme.off, tokens.STROKE_CARD, (3.0, 3.0) if is_use else ()))
@@ -82,7 +80,7 @@ class GraphPicture(ScrolledPicture):
             tip = path.currentPosition()
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(colour(self.theme.off))
-            painter.drawPolygon(QPolygonF([tip, tip + QPointF(-4, -6), tip + QPointF(4, -6)]))
+            painter.drawPolygon(QPolygonF([tip, tip + QPointF(-4, -ARROW_PX), tip + QPointF(4, -ARROW_PX)]))
 
     def _draw_label(self, painter: QPainter, beside: QRectF, centre_y: float, text: str) -> None:
         font = ui_font(tokens.FONT_SECONDARY_PX)
@@ -177,7 +175,8 @@ class GraphPicture(ScrolledPicture):
 def _path(route: list[Point]) -> QPainterPath:
     """Curves that leave and reach each point vertically, and are straight between points in a row."""
     path = QPainterPath(QPointF(*route[0]))
-    for (x, y), (to_x, to_y) in pairwise(route):
+    *others, (end_x, end_y) = route
+    for (x, y), (to_x, to_y) in pairwise([*others, (end_x, end_y - ARROW_PX), (end_x, end_y)]):
         path.cubicTo(x, (y + to_y) / 2, to_x, (y + to_y) / 2, to_x, to_y)
     return path
 

@@ -16,11 +16,13 @@ from typing import Final, NamedTuple
 from kafkalab.ui.features.streams.graph import GraphNode, TopologyGraph, part_order
 
 # In pixels.
-NODE_WIDTH: Final = 220
+NODE_WIDTH: Final = 232
 LINE_HEIGHT, TWO_LINES_HEIGHT = 24, 38
 GAP: Final = 16
 LABEL_GAP: Final = 30
 """Between layers, where an edge has its rate and lag."""
+SLOPE_MIN, SLOPE_GAP_MAX = 1 / 6, 56
+"""Layers move apart for slanted edges, which could not be told apart otherwise."""
 TITLE_HEIGHT: Final = 26
 LANE: Final = 6
 """Between parallel edges."""
@@ -146,22 +148,23 @@ class _Column:
 
     def place(self, left: float, top: float, layout: GraphLayout) -> Point:
         """Add the boxes and routes. Returns the lower right corner."""
-        centres, boxes, y = self._centres(), {}, top
+        centres, cells, y = self._centres(), dict[_Slot, NodeBox](), top
         shift = left - min(centre - _width(slot) / 2 for slot, centre in centres.items())
         for depth, layer in enumerate(self.layers):
             nodes = [slot for slot in layer if isinstance(slot, GraphNode)]
             has_topic = any(node.kind == "topic" for node in nodes)
-            y += 0 if not depth else LABEL_GAP if has_topic or depth == 1 else GAP
+            slant = max((abs(centres[slot] - centres[upper]) for slot in layer for upper in self._above[slot]), default=0)
+            y += max(LABEL_GAP if has_topic or depth == 1 else GAP, min(slant * SLOPE_MIN, SLOPE_GAP_MAX)) if depth else 0
             height = max(map(_height, nodes), default=0)
-            for slot in layer:
-                own = _height(slot) if isinstance(slot, GraphNode) else height
-                boxes[slot] = NodeBox(shift + centres[slot] - _width(slot) / 2, y + (height - own) / 2, _width(slot), own)
-            layout.boxes |= {node: boxes[node] for node in nodes}
+            cells |= {slot: NodeBox(shift + centres[slot] - _width(slot) / 2, y, _width(slot), height) for slot in layer}
+            layout.boxes |= {node: cells[node]._replace(y=y + (height - _height(node)) / 2, height=_height(node)) for node in nodes}
             y += height
         for edge, chain in self._chains.items():
-            points = [point for slot in chain for point in (boxes[slot].top, boxes[slot].bottom)]
-            layout.routes[edge] = points[1:] if edge in self.leaving else points[1:-1]
-        return max(box.x + box.width for box in boxes.values()), y
+            # An edge bends only between layers, whose highest node may be higher than its own.
+            points = [layout.boxes[edge[0]].bottom, *(point for slot in chain for point in (cells[slot].top, cells[slot].bottom))]
+            del points[1]
+            layout.routes[edge] = list(dict.fromkeys(points if edge in self.leaving else [*points[:-1], layout.boxes[edge[1]].top]))
+        return max(cell.x + cell.width for cell in cells.values()), y
 
 
 def _width(slot: _Slot) -> float:

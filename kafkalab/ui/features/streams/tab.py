@@ -65,10 +65,8 @@ class TopologyTab(StageView):
         successors: defaultdict[GraphNode, list[str]] = defaultdict(list)
         for start, end in graph.edges:
             successors[start].append(end.name)
-        ends = {end for _, end in graph.edges}
         for node in self.picture.placed.boxes:
-            written = words.writing(node.name) if node.kind == "topic" and node in ends else ""
-            read = words.reading(node.name) if node.kind == "topic" and node in successors else ""
+            written, read = words.writing(node), words.reading(node)
             name = words.name(node) if node.kind == "tasks" else node.name
             rows.append([part_title(node.part), name, words.detail(node), ", ".join(successors.get(node, ())), written, read])
         rows += [["", card.title, "; ".join(card.sentences), "", "", ""] for card in self.tasks.cards]

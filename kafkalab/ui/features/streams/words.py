@@ -48,6 +48,7 @@ class ApplicationWords:
         parts = self.application.facts.subtopologies
         self._task_counts = {part.subtopology_id: part.tasks for part in parts}
         self._repartitions = {topic for part in parts for topic in part.repartition_sources}
+        self._starts, self._ends = ({edge[side] for edge in graph.edges} for side in (0, 1))
         self._changelogs = {end.name for start, end in graph.edges if start.kind == "store"}
         self._lags: Counter[str] = Counter()
         for place in cluster.groups[application_id].partitions.values():
@@ -83,6 +84,8 @@ class ApplicationWords:
                 share = f"{int(min(map(self.progress, restores)) * 100)} %"
                 return trn("restoring in {n} task · {share}", "restoring in {n} tasks · {share}", len(restores), share=share)
             return tr("store") if self._graph.nodes[node] else tr("store without a changelog")
+        if node.kind == "sink" and node not in self._starts:
+            return tr("sink that chooses a topic for each record")
         return {"source": tr("source"), "sink": tr("sink"), "processor": tr("processor"), "tasks": tr("processors not shown")}[node.kind]
 
     def restores_of(self, store: GraphNode) -> list[StoreRestore]:
@@ -102,9 +105,9 @@ class ApplicationWords:
             left=format_count(restore.end_offset - restore.offset),
         )
 
-    def reading(self, topic: str) -> str:
+    def reading(self, node: GraphNode) -> str:
         """The label of the edge from a topic: how fast the application fetches it, and the lag."""
-        if topic not in self._cluster.topics:
+        if node.kind != "topic" or node not in self._starts or (topic := node.name) not in self._cluster.topics:
             return ""
         lag = tr("lag {lag}").format(lag=format_count(self._lags[topic]) if topic in self._lags else UNKNOWN)
         if self.application.connected is None:
@@ -112,10 +115,10 @@ class ApplicationWords:
         meter = self.application.read_rates.get(topic)
         return f"{format_rate(0 if meter is None else meter.rate)} · {lag}"
 
-    def writing(self, topic: str) -> str:
+    def writing(self, node: GraphNode) -> str:
         """The label of the edges to a topic: how fast it grows, and of a changelog how far restoring stores are behind."""
-        if (known := self._cluster.topics.get(topic)) is None:
+        if node.kind != "topic" or node not in self._ends or (known := self._cluster.topics.get(node.name)) is None:
             return ""
         rate = format_rate(sum(partition.records.rate for partition in known.partitions.values()))
-        left = sum(one.end_offset - one.offset for one in self.restores if one.topic == topic)
+        left = sum(one.end_offset - one.offset for one in self.restores if one.topic == node.name)
         return f"{rate} · {tr('lag {lag}').format(lag=format_count(left))}" if left else rate
