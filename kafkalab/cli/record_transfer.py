@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import signal
 import sys
 import tempfile
 import threading
@@ -17,6 +16,7 @@ from typing import Final, NamedTuple, Self
 
 import typer
 
+from kafkalab.cli.signals import EXIT_STOPPED, stopped_by_signals
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import Cancelled, ClientError
 from kafkalab.engine.client.security import ClientSecurity
@@ -37,8 +37,6 @@ from kafkalab.records.writing.sending import RETRY_S, Sending
 STANDARD_STREAM: Final = "-"
 CLIENT_ID: Final = "kafkalab-import"
 EXIT_FAILED: Final = 1
-EXIT_STOPPED: Final = 130
-"""As shells report Ctrl+C."""
 ACCEPTABLE: Final = (
     *(Matter.MIXED_COLUMNS, Matter.ROUNDED_NUMBERS, Matter.LOCAL_TIMES),
     *(Matter.EMPTY_VALUES, Matter.TOTAL_ROW, Matter.REWRITTEN_JSON),
@@ -94,7 +92,7 @@ def run_import(
     """Returns the exit status. Only a dry run can do without a place."""
     sending: Sending | None = None
     try:
-        with _as_file(options.path) as path, _stopped_by_signals() as cancel, _client(place, cancel) as client:
+        with _as_file(options.path) as path, stopped_by_signals() as cancel, _client(place, cancel) as client:
             limits = Limits(codecs=(codec,)) if place is None or client is None else Limits.of_topic(client, place.topic, codec)
             file = RecordFile(replace(options, path=path))
             file.check(lambda count: _raise_if(cancel), limits)
@@ -131,7 +129,7 @@ def run_export(query: RecordQuery, path: Path, *, replaces: bool) -> int:
         return EXIT_FAILED
     choices = {"key": query.key_format, "value": query.value_format}
     try:
-        with _stopped_by_signals() as cancel, closing(read_query(query, cancel, lambda done, total: None, _WaitNotice())) as records:
+        with stopped_by_signals() as cancel, closing(read_query(query, cancel, lambda done, total: None, _WaitNotice())) as records:
             if is_printed:
                 formats = {part: open_format(choice) for part, choice in choices.items()}
                 count = _print((row_of(record, formats) for record in records), cancel)
@@ -223,15 +221,3 @@ def _as_file(path: Path) -> Iterator[Path]:
         except OSError as error:
             raise ValueError(f"The input cannot be copied to {folder}: {error.strerror}.") from None
         yield copy
-
-
-@contextmanager
-def _stopped_by_signals() -> Iterator[threading.Event]:
-    """Ctrl+C and SIGTERM set the event, so that the work can remove its unfinished file and say what it has written."""
-    cancel = threading.Event()
-    before = {number: signal.signal(number, lambda *_: cancel.set()) for number in (signal.SIGINT, signal.SIGTERM)}
-    try:
-        yield cancel
-    finally:
-        for number, handler in before.items():
-            signal.signal(number, handler)

@@ -103,12 +103,12 @@ def own_values(client: KafkaClient, owner: str | int, names: Sequence[str]) -> d
     return client.retry(attempt)
 
 
-def has_own_values(client: KafkaClient, topic: str | None, values: Changes) -> bool:
+def has_own_values(client: KafkaClient, topic: str | None, values: Changes, *, node_id: int | None = None) -> bool:
     """Whether these settings are set on a topic itself, or without one for all brokers, and those with None are not. One attempt."""
     kind, source = (
         (BROKER_RESOURCE, ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG) if topic is None else (TOPIC_RESOURCE, ConfigSource.TOPIC_CONFIG)
     )
-    result = client.send(None, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, topic or "", list(values))]}).results[0]
+    result = client.send(node_id, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, topic or "", list(values))]}).results[0]
     # The source shows whether a change has arrived: the value alone may be the default.
     own = {config.name: config.value for config in result.configs if config.config_source == source}
     # Brokers hide the value of a password.

@@ -109,6 +109,10 @@ class Chunk:
         self.last_timestamp_ms = timestamp_ms
         self.first_timestamp_ms = read_header(data).base_timestamp if position else -1
 
+    def standings(self) -> Iterator[tuple[int, Standing]]:
+        """Position and standing of each batch that the sieve has not ruled out."""
+        return ((position, standing) for position, standing, _ in self._promising)
+
     def records(self, *, backwards: bool, screen: Screen | None = None) -> Iterator[ListedRecord]:
         """The records that pass the sieve and the screen. A damaged batch is one record with the standing UNREADABLE."""
         groups = self._groups() if self._sieve or screen else [[one] for one in self._promising]

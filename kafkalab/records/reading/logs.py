@@ -77,13 +77,16 @@ class FetchedLogs:
     """Reads as a consumer without a group does, so no offset is committed.
 
     :param on_wait: gets the reason when an attempt has failed and is repeated, and "" when the wait is over.
+    :param topic_id: the id that the topic must have, as text; by default the one that it has at the first request.
     """
 
-    def __init__(self, client: KafkaClient, topic: str, on_wait: Callable[[str], None] = lambda _reason: None) -> None:
+    def __init__(
+        self, client: KafkaClient, topic: str, on_wait: Callable[[str], None] = lambda _reason: None, topic_id: str | None = None
+    ) -> None:
         self.topic = topic
         self._client = client
         self._on_wait = on_wait
-        self._topic_id: object = None
+        self._topic_id = topic_id
         self._has_timed_out = False
 
     def ranges(self, partition: int | None) -> dict[int, range | None]:
@@ -149,9 +152,9 @@ class FetchedLogs:
 
     def _metadata(self) -> Any:
         metadata = self._client.topic(self.topic)
-        if self._topic_id not in (None, metadata.topic_id):
+        if self._topic_id not in (None, str(metadata.topic_id)):
             raise ClientError(translatable("The topic {topic} was deleted and created again.").format(topic=self.topic))
-        self._topic_id = metadata.topic_id
+        self._topic_id = str(metadata.topic_id)
         return metadata
 
     def _list(self, partitions: Collection[int], timestamp_ms: int) -> dict[int, int]:

@@ -1,0 +1,24 @@
+"""Ctrl+C and SIGTERM for commands that clean up and report before they end."""
+
+from __future__ import annotations
+
+import signal
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Final
+
+EXIT_STOPPED: Final = 130
+"""As shells report Ctrl+C."""
+
+
+@contextmanager
+def stopped_by_signals() -> Iterator[threading.Event]:
+    """Ctrl+C and SIGTERM set the event, so that the work can remove its unfinished file and say what it has written."""
+    cancel = threading.Event()
+    before = {number: signal.signal(number, lambda *_: cancel.set()) for number in (signal.SIGINT, signal.SIGTERM)}
+    try:
+        yield cancel
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)

@@ -1,0 +1,135 @@
+"""Moves the records of one partition, each exactly once.
+
+Every batch is announced in the bookmark, and then sent by an idempotent producer whose id the bookmark keeps. After a lost response or
+a kill, the target's log shows whether that batch has arrived. If it is still on its way, the broker recognises the second one by its
+sequence numbers. Transactions would leave aborted duplicates, which most consumers read.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.copy.batches import SHORTER, Parcel, committed, fetch_batches, one_parcel, parcels, read_batches, start_after
+from kafkalab.copy.bookmarks import Bookmark, save_bookmarks
+from kafkalab.copy.sides import SOURCE, TARGET, at
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, ClientError, ConnectionFailed
+from kafkalab.engine.client.offsets import LATEST, list_offsets
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.common.texts import translatable
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.records.reading.logs import Logs, OutOfRange
+
+if TYPE_CHECKING:
+    from kafkalab.engine.protocol.messages import ProduceRequest
+
+_NOT_ALONE: Final = translatable("The log does not fit the bookmark. Another copy is writing to it, or it has lost records.")
+
+
+@dataclass
+class PartitionTransfer:
+    partition: TopicPartition
+    bookmark: Bookmark
+    source_logs: Logs
+    target_logs: Logs
+    target: KafkaClient
+    group: str
+    on_wait: Callable[[str], None]
+
+    def run(self, source_end: int, batch_bytes_max: int, on_step: Callable[[], None]) -> None:
+        """Copy up to an offset of the source. ``on_step`` is called between batches, and may raise."""
+        with at(SOURCE, self.partition):
+            if not self._has_arrived():
+                self._send_again()
+            while self.bookmark.source_end < source_end:
+                start = self.bookmark.source_end
+                try:
+                    batches, end = fetch_batches(self.source_logs, self.partition.partition, range(start, source_end))
+                except OutOfRange as error:
+                    end = min(start_after(error, start), source_end)
+                    self.bookmark = self.bookmark._replace(missed=self.bookmark.missed + end - start)
+                else:
+                    for parcel in parcels(committed(batches), batch_bytes_max):
+                        on_step()
+                        self._send(parcel)
+                self.bookmark = self.bookmark._replace(source_end=end)
+                on_step()
+        self._save()
+
+    def _send_again(self) -> None:
+        """The announced batch must keep its bounds: the broker may yet store the first one."""
+        wanted, number = range(self.bookmark.source_end, self.bookmark.next_source_end), self.partition.partition
+        self.bookmark = self.bookmark._replace(next_count=0)
+        with suppress(OutOfRange):
+            first, end = fetch_batches(self.source_logs, number, wanted)
+            if batches := list(committed([*first, *read_batches(self.source_logs, number, range(end, wanted.stop))])):
+                self._send(one_parcel(batches))
+
+    def _save(self) -> None:
+        with at(TARGET, self.group):
+            save_bookmarks(self.target, self.group, {self.partition: self.bookmark})
+
+    def _send(self, parcel: Parcel) -> None:
+        bookmark = self.bookmark = self.bookmark._replace(next_count=parcel.record_count, next_source_end=parcel.source_end)
+        self._save()
+        batch = parcel.encode(bookmark.producer_id, bookmark.producer_epoch, bookmark.copied)
+        is_in_doubt = False
+
+        def attempt() -> None:
+            nonlocal is_in_doubt
+            # Brokers forget a producer by the timestamps of its records, which are old here. So the log is asked first.
+            if is_in_doubt and self._has_arrived():
+                return
+            is_in_doubt = True
+            try:
+                self._advance(self._produce(batch) + parcel.record_count)
+            except (BrokerError, ConnectionFailed) as error:
+                self.on_wait(str(error))
+                raise
+
+        with at(TARGET, self.partition):
+            self.target.wait_for_quotas(lambda wait: self.on_wait(str(wait)))
+            self.target.retry(attempt)
+
+    def _produce(self, batch: bytes) -> int:
+        topic, number = self.partition
+        data: ProduceRequest.TopicData.Body = {"name": topic, "partition_data": [{"index": number, "records": batch}]}
+        body: ProduceRequest.Body = {"acks": -1, "timeout": self.target.broker_timeout_ms, "topic_data": [data]}
+        result = self.target.send(self.target.leader(self.partition), ApiKey.PRODUCE, body).responses[0].partition_responses[0]
+        if error := Errors.of(result.error_code):
+            reason = next((one.batch_index_error_message for one in result.record_errors), result.error_message)
+            raise BrokerError(error, _NOT_ALONE if error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER else reason)
+        return result.base_offset
+
+    def _has_arrived(self) -> bool:
+        """Whether the target has the announced batch, if there is one. The bookmark passes it then."""
+        bookmark = self.bookmark
+        with at(TARGET, self.partition):
+            end = list_offsets(self.target, {self.partition: LATEST})[self.partition].offset
+            if end < bookmark.target_end:
+                raise ClientError(SHORTER.format(offset=bookmark.target_end))
+            if not bookmark.next_count:
+                return True
+            since, own, foreign = range(bookmark.target_end, end), [], 0
+            for batch in read_batches(self.target_logs, self.partition.partition, since):
+                if batch.header.producer_id == bookmark.producer_id:
+                    own.append(batch.header)
+                else:
+                    foreign += batch.header.last_offset_delta + 1
+            if [header.last_offset_delta + 1 for header in own] not in ([], [bookmark.next_count]):
+                raise ClientError(_NOT_ALONE)
+        # Retention or compaction may have removed the batch, but its offsets stay taken.
+        if len(since) - foreign < bookmark.next_count:
+            return False
+        self._advance(own[0].next_offset if own else since.start + bookmark.next_count)
+        return True
+
+    def _advance(self, target_end: int) -> None:
+        old = self.bookmark
+        self.bookmark = old._replace(
+            source_end=old.next_source_end, target_end=target_end, copied=old.copied + old.next_count, next_count=0
+        )

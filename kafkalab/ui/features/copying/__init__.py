@@ -1,0 +1,1 @@
+"""Copies between the cluster in the window and another one."""

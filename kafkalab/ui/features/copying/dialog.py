@@ -1,0 +1,150 @@
+"""The dialog of a copy: the wish, then its plan, then progress and report. It is not modal, and a copy goes on while it is hidden."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable
+from typing import Final, cast
+
+from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QSpinBox
+
+from kafkalab.copy import CopyPlan, CopyProgress, CopyReport, CopySide, CopyWish, plan_copy, run_copy
+from kafkalab.engine.client.security import ClientSecurity
+from kafkalab.engine.common.config import ConfigError
+from kafkalab.records.times import parse_time
+from kafkalab.ui.bridge.give_way import GiveWay
+from kafkalab.ui.bridge.jobs import Job
+from kafkalab.ui.bridge.saved_clusters import Switcher, bootstrap_address
+from kafkalab.ui.language import tr, tr_message
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.theme.plain_text import visible
+from kafkalab.ui.widgets.basic import Chooser, completer
+from kafkalab.ui.widgets.file_field import FileField
+from kafkalab.ui.widgets.form import FormDialog
+
+NO_RECORDS, ALL_RECORDS, LAST_RECORDS, RECORDS_SINCE = range(4)
+_COUNT_MAX: Final = 2**31 - 1
+
+
+class CopyDialog(FormDialog):
+    def __init__(self, context: WindowContext, *, is_outgoing: bool) -> None:
+        title = tr("Copy to another cluster") if is_outgoing else tr("Copy from another cluster")
+        super().__init__(context.window, title, tr("Show the plan"), width=640, is_kept=True)
+        self.is_outgoing = is_outgoing
+        self.plan: CopyPlan | None = None
+        """The one on show, for the fields as they are."""
+        self._context = context
+        self._outcome: CopyPlan | CopyReport | None = None
+        self._give_way = GiveWay(self)
+        switcher = cast("Switcher | None", context.services.get("clusters"))
+        self._saved = lambda: [entry for entry in switcher.library.entries() if entry.address] if switcher else []
+        self.address = self.add_field(tr("Bootstrap servers"), QLineEdit(placeholderText="localhost:9092"))
+        self.address.setCompleter(completer([entry.address for entry in self._saved()], self))
+        self.properties = FileField(tr("Client properties"), tr("Client properties") + " (*.properties *.conf *.config)")
+        self.properties.edit.setPlaceholderText(tr("only for TLS or SASL"))
+        self.add_field(tr("Client properties"), self.properties)
+        self.topics = self.add_field(tr("Topics"), QLineEdit(placeholderText=tr("all, or names like orders, shop.*")))
+        self.records = Chooser(tr("Records"))
+        self.records.addItems([tr("No records"), tr("All records"), tr("The last of each partition"), tr("Those since a time")])
+        self.add_field(tr("Records"), self.records)
+        self.last = self.add_field(tr("How many"), QSpinBox(minimum=1, maximum=_COUNT_MAX, value=1000))
+        self.since = self.add_field(tr("Since"), QLineEdit("1 h"))
+        self.groups = self.add_field(tr("Offsets of groups"), QLineEdit(placeholderText=tr("none; * for all, or names")))
+        self.replicas = self.add_field(tr("Replicas"), QSpinBox(specialValueText=tr("As at the source")))
+        self.acls = self.add_field("", QCheckBox(tr("Copy ACLs")))
+        self.into_existing = self.add_field("", QCheckBox(tr("Append to topics that the target already has")))
+        self.lines = QPlainTextEdit(
+            readOnly=True, tabChangesFocus=True, placeholderText=tr("Nothing is changed before you have seen the plan.")
+        )
+        self.lines.setAccessibleName(tr("Plan and report"))
+        self.lines.setMinimumHeight(160)
+        self.column.setStretch(0, 0)
+        self.column.insertWidget(1, self.lines, 1)
+        self.close_button.setText(tr("Close"))
+        QShortcut(QKeySequence("F1"), self, lambda: context.show_help("copy.md"))
+        context.closing.connect(self.hide)
+        self.check()
+
+    def is_untouched(self) -> bool:
+        return not self.address.text()
+
+    def check(self) -> None:
+        kind = self.records.currentIndex()
+        for field, is_shown in ((self.last, kind == LAST_RECORDS), (self.since, kind == RECORDS_SINCE)):
+            self.form.setRowVisible(field, is_shown)
+        for field in (self.groups, self.into_existing):
+            field.setEnabled(kind != NO_RECORDS)
+        self._show(None, ())
+        super().check()
+
+    def read(self) -> tuple[str, CopyWish]:
+        kind = self.records.currentIndex()
+        return bootstrap_address(self.address.text(), has_properties=self.properties.path() is not None), CopyWish(
+            topics=_names(self.topics),
+            records=kind != NO_RECORDS,
+            last=self.last.value() if kind == LAST_RECORDS else None,
+            since_ms=parse_time(self.since.text(), time.time_ns() // 1_000_000) if kind == RECORDS_SINCE else None,
+            groups=_names(self.groups) if kind != NO_RECORDS else (),
+            acls=self.acls.isChecked(),
+            replication_factor=self.replicas.value() or None,
+            into_existing=self.into_existing.isChecked(),
+        )
+
+    def carry_out(self, asked: tuple[str, CopyWish]) -> None:
+        (address, wish), plan, path = asked, self.plan, self.properties.path()
+        access = self._context.gateway.access()
+        saved = [entry for entry in self._saved() if set(entry.address.split(",")) & set(address.split(","))]
+        if reason := self._context.gateway.why_not():
+            self.say(reason, "error")
+            return
+        if self.is_outgoing and (guarded := [entry.name for entry in saved if entry.is_read_only]):
+            self.say(
+                tr("{name} is saved as read-only. To allow changes, edit it on the page of clusters.").format(name=guarded[0]), "error"
+            )
+            return
+
+        def work(job: Job) -> None:
+            def progressed(progress: CopyProgress) -> None:
+                job.report((progress.done, progress.total))
+                job.send(str(progress))
+                self._give_way()
+
+            # Kept here, because a stopped job delivers no result and its report says what has arrived.
+            if plan is None:
+                try:
+                    security = ClientSecurity.of_file(str(path or next((entry.properties_file for entry in saved), "")))
+                except ConfigError as error:
+                    raise ValueError(str(error)) from error
+                sides = CopySide(access.bootstrap_servers, access.security), CopySide(address, security)
+                self._outcome = plan_copy(sides[not self.is_outgoing], sides[self.is_outgoing], wish, job.cancelled)
+            else:
+                self._outcome = run_copy(plan, progressed, job.cancelled)
+
+        text = tr("Reading both clusters…") if plan is None else tr("Copying…")
+        self.start(self._context.jobs, work, text, lambda progress: self.say(tr_message(progress)))
+
+    def ended(self, error: Exception | None) -> None:
+        outcome, self._outcome = self._outcome, None
+        if outcome is None:
+            self._show(None, ())
+            super().ended(error)
+        elif isinstance(outcome, CopyPlan):
+            self._show(None if outcome.problems else outcome, outcome.lines())
+            self.say(f"✕ {tr_message(outcome.problems[0])}" if outcome.problems else "", "error")
+        else:
+            self._show(None, outcome.lines())
+            self.say(tr_message(outcome.verdict), "error" if outcome.problems else "ok")
+            if outcome.problems:
+                self.show()
+            elif self.isHidden():
+                self._context.tell(tr_message(outcome.verdict))
+
+    def _show(self, plan: CopyPlan | None, lines: Iterable[str]) -> None:
+        self.plan = plan
+        self.lines.setPlainText("\n".join(visible(tr_message(line)) for line in lines))
+        self.submit_button.setText(tr("Show the plan") if plan is None else tr("Start the copy"))
+
+
+def _names(field: QLineEdit) -> list[str]:
+    return [name.strip() for name in field.text().split(",") if name.strip()]

@@ -1,0 +1,319 @@
+"""Copies between two real clusters. librdkafka reads both sides."""
+
+import json
+import threading
+from bisect import bisect_left
+from contextlib import closing
+
+import pytest
+from confluent_kafka import Consumer, Producer
+from typer.testing import CliRunner
+
+from kafkalab import Lab
+from kafkalab.cli import commands
+from kafkalab.copy import CopyError, CopySide, CopyWish, plan_copy, run_copy, transfer
+from kafkalab.copy.bookmarks import Bookmark, load_bookmarks, parse_bookmark, save_bookmarks
+from kafkalab.engine.client.acls import create_acls, describe_acls
+from kafkalab.engine.client.configs import describe_topic
+from kafkalab.engine.client.errors import Cancelled
+from kafkalab.engine.client.groups import Committed, commit_offsets, committed_offsets
+from kafkalab.engine.client.topics import delete_records, write_first
+from kafkalab.engine.common.acls import Acl, AclOperation, PatternType, Permission, ResourceType
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.record.batch import Record, build_batch
+from tests.support.clients.copy_samples import contents, read_topic, write_samples
+from tests.support.waiting import WAIT_S, wait_for
+
+NOW_MS = 4_000_000_000_000
+"""For records that no retention deletes."""
+ANY_TIME = {"log.message.timestamp.after.max.ms": 2**63 - 1}
+
+
+class Pair:
+    def __init__(self, source, target):
+        self.source, self.target = source, target
+        self.here, self.there = (CopySide.of(lab).client(WAIT_S, None) for lab in (source, target))
+
+    def plan(self, *topics, **wish):
+        return plan_copy(CopySide.of(self.source), CopySide.of(self.target), CopyWish(topics=topics, **{"records": True, **wish}))
+
+    def copy(self, *topics, **wish):
+        return run_copy(self.plan(*topics, **wish))
+
+    def numbered(self, topic, count, per_batch=10, **config):
+        self.source.create_topic(topic, 1, 1, config={key.replace("_", "."): value for key, value in config.items()})
+        self.add(topic, range(count), per_batch)
+
+    def add(self, topic, numbers, per_batch=10, client=None):
+        for start in range(0, len(numbers), per_batch):
+            records = [Record(0, NOW_MS + one, b"%d" % (one % 7), b"%d" % one) for one in numbers[start : start + per_batch]]
+            write_first(client or self.here, topic, build_batch(records))
+
+    def numbers(self, topic):
+        return [int(one.content[2]) for one in read_topic(self.target.bootstrap_servers, topic, isolation="read_uncommitted")[0]]
+
+
+@pytest.fixture(scope="module")
+def pair():
+    with Lab(1, 1, config=ANY_TIME, combined=True) as source, Lab(1, 1, config={"log.retention.hours": 1}, combined=True) as target:
+        both = Pair(source, target)
+        with both.here, both.there:
+            yield both
+
+
+def run(pair, *flags, target=None):
+    return CliRunner().invoke(
+        commands, ["copy", "--from", pair.source.bootstrap_servers, "--to", target or pair.target.bootstrap_servers, *flags]
+    )
+
+
+def test_records_settings_and_offsets_arrive_and_the_source_is_only_read(pair):
+    pair.source.create_topic("mixed", 2, 1, config={"segment.ms": "777000000", "leader.replication.throttled.replicas": "0:1"})
+    write_samples(pair.source.bootstrap_servers, "mixed", 2, 600, transactions=True)
+    sent, first = read_topic(pair.source.bootstrap_servers, "mixed"), TopicPartition("mixed", 0)
+    asked = {f"mixed-{offset}": offset for offset in (0, 1, 57, 150, sent[0][-1].offset, sent[0][-1].offset + 1, 10**6)}
+    for group, offset in asked.items():
+        commit_offsets(pair.here, group, {first: Committed(offset, "note")})
+    pair.source.clear_requests()
+
+    report = pair.copy("mix*", groups=["mixed-*"])
+
+    count = sum(map(len, sent))
+    assert (report.problems, report.arrived, report.equal) == ([], {"mixed": count}, {"mixed": count})
+    assert report.notes == [f"mixed: records of aborted transactions that were left out: {600 - count}"]
+    assert contents(read_topic(pair.target.bootstrap_servers, "mixed", isolation="read_uncommitted")) == contents(sent)
+    for group, offset in asked.items():
+        assert committed_offsets(pair.there, group) == {first: Committed(bisect_left([one.offset for one in sent[0]], offset), "note")}
+    own = {name: one.own_value for name, one in describe_topic(pair.there, "mixed").items() if one.own_value}
+    assert own == {"segment.ms": "777000000", "retention.ms": "604800000", "message.timestamp.after.max.ms": str(2**63 - 1)}
+    reading = {"ApiVersions", "Metadata", "DescribeConfigs", "ListOffsets", "Fetch", "ListGroups", "FindCoordinator", "OffsetFetch"}
+    assert {request.api for request in pair.source.requests(client="kafkalab-copy")} == reading
+
+    last = pair.plan("mixed", last=50).notes
+    assert not [note for note in last if "Older records" in note]
+    pair.target.delete_topic("mixed")
+    assert not pair.copy("mixed", last=170).problems
+    assert contents(read_topic(pair.target.bootstrap_servers, "mixed")) == [one[-170:] for one in contents(sent)]
+    assert any("Older records cannot be added" in note for note in pair.plan("mixed").notes)
+
+
+def test_since_a_time_begins_inside_a_batch_and_a_second_run_adds_what_is_new(pair):
+    pair.numbered("timed", 1200, 600)
+    assert pair.copy("timed", since_ms=NOW_MS + 33).equal == {"timed": 1167}
+    pair.add("timed", range(1200, 1205))
+    assert pair.copy("timed").equal == {"timed": 1172}
+    assert pair.numbers("timed") == list(range(33, 1205))
+
+
+def test_append_times_are_kept_and_the_setting_comes_back(pair):
+    pair.numbered("stamped", 20, message_timestamp_type="LogAppendTime")
+    for more in (range(20, 25), ()):
+        assert not pair.copy("stamped").problems
+        assert describe_topic(pair.there, "stamped")["message.timestamp.type"].value == "LogAppendTime"
+        pair.add("stamped", more)
+    assert read_topic(pair.target.bootstrap_servers, "stamped") == read_topic(pair.source.bootstrap_servers, "stamped")
+
+
+@pytest.mark.parametrize("moment", ["before", "after", "late", "after, and deleted"])
+def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, moment):
+    topic = f"dies-{moment.replace(', and ', '-')}"
+    pair.numbered(topic, 100, max_message_bytes="1000")
+    produce, sent = transfer.PartitionTransfer._produce, []
+
+    def dying(self, batch):
+        sent.append(batch)
+        if len(sent) == 2:
+            if moment.startswith("after"):
+                produce(self, batch)
+            raise Cancelled
+        if len(sent) == 3 and moment == "late":
+            # The dead copy's request reaches the broker after the next one has looked at the log.
+            produce(self, sent[1])
+        return produce(self, batch)
+
+    monkeypatch.setattr(transfer.PartitionTransfer, "_produce", dying)
+    report = pair.copy(topic)
+    assert report.is_interrupted and 0 < report.arrived[topic] < 100 and "not confirmed" in report.notes[0]
+    gone = len(pair.numbers(topic)) if "deleted" in moment else 0
+    delete_records(pair.there, {TopicPartition(topic, 0): gone})
+    pair.add(topic, [-1], client=pair.there)
+    report = pair.copy(topic)
+    assert (report.problems, report.arrived, report.equal) == ([], {topic: 100}, {topic: 100 - gone})
+    assert [one for one in pair.numbers(topic) if one >= 0] == list(range(gone, 100))
+
+
+def test_lost_responses_double_nothing(pair):
+    pair.numbered("doubt", 100, max_message_bytes="1000")
+    with pair.target.add_rule("Produce", topic="doubt", close=True, after_work=True, after=1, times=2) as rule:
+        assert pair.copy("doubt").equal == {"doubt": 100}
+        assert rule.hits == 2
+    assert pair.numbers("doubt") == list(range(100))
+
+
+def test_compaction_on_either_side_is_no_difference_and_no_offset_is_translated_too_late(pair):
+    pair.numbered("table", 50, cleanup_policy="compact", min_cleanable_dirty_ratio="0")
+    commit_offsets(pair.here, "table", {TopicPartition("table", 0): Committed(45)})
+    pair.copy("table")
+    for lab, equal in ((pair.target, 7), (pair.source, 7)):
+        lab.roll_log("table", 0)
+        lab.clean_log("table", 0)
+        wait_for(lambda lab=lab: len(read_topic(lab.bootstrap_servers, "table")[0]) == 7, "compaction")
+        report = pair.copy("table", groups=["table"])
+        assert (report.problems, report.equal) == ([], {"table": equal}) and report.notes[0].endswith("not compared: 43")
+        assert committed_offsets(pair.there, "table")[TopicPartition("table", 0)].offset == 45
+    pair.target.delete_topic("table")
+    assert pair.copy("table").equal == {"table": 7}
+    assert pair.numbers("table") == list(range(43, 50))
+
+
+@pytest.mark.parametrize("fault", ["changed", "dropped"])
+def test_the_comparison_finds_a_planted_fault(pair, monkeypatch, fault):
+    pair.numbered(fault, 30)
+    parcels = transfer.parcels
+
+    def faulty(batches, limit):
+        for parcel in parcels(list(batches)[:: 2 if fault == "dropped" else 1], limit):
+            yield parcel._replace(payload=parcel.payload.replace(b"17", b"71"))
+
+    monkeypatch.setattr(transfer, "parcels", faulty)
+    report = pair.copy(fault)
+    assert report.problems == [f"{fault}-0: the target does not have the source's record at offset {17 if fault == 'changed' else 10}."]
+
+
+def test_an_existing_topic_is_only_appended_to_when_told(pair):
+    pair.numbered("shared", 5)
+    pair.target.create_topic("shared", 1, 1, config={"message.timestamp.after.max.ms": str(2**63 - 1)})
+    pair.add("shared", [-1], client=pair.there)
+    commit_offsets(pair.here, "shared", {TopicPartition("shared", 0): Committed(2)})
+    refused = run(pair, "-t", "shared", "--records", "--yes")
+    assert refused.exit_code == 1 and "shared exists at the target" in refused.stdout and "retention.ms=3600000" in refused.stdout
+    assert "leave it as it is" in run(pair, "-t", "shared", "--yes").stdout and pair.numbers("shared") == [-1]
+    assert run(pair, "-t", "shared", "--records", "--into-existing", "--group", "shared", "--yes").exit_code == 0
+    assert pair.numbers("shared") == [-1, 0, 1, 2, 3, 4]
+    assert committed_offsets(pair.there, "shared")[TopicPartition("shared", 0)].offset == 3
+    commit_offsets(pair.there, "shared", {TopicPartition("shared", 0): Committed(5)})
+    assert "keeps the offset 5" in run(pair, "-t", "shared", "--records", "--groups", "--yes").stdout
+
+
+def test_the_plan_comes_first(pair):
+    pair.numbered("planned", 5, min_insync_replicas="2")
+    for flags, status in ((["--dry-run"], 0), ([], 1), (["--yes", "-t", "absent"], 1), (["--yes", "--replication-factor", "2"], 1)):
+        result = run(pair, "-t", "planned", "--last", "3", *flags)
+        assert result.exit_code == status and "records: up to 3" in result.stdout and "Nothing was copied" in result.stdout
+    assert "INVALID_REPLICATION_FACTOR" in result.stdout
+    assert {"planned", "absent"}.isdisjoint(pair.there.metadata().topics) and "absent" not in pair.here.metadata().topics
+    assert "planned: min.insync.replicas is lowered to 1." in pair.plan("planned").notes
+    assert "Source: it has no authorizer, so no ACL is copied." in pair.plan("planned", acls=True).notes
+
+
+@pytest.mark.parametrize(
+    "flags", [["--since", "soon"], ["--last", "1", "--since", "1h"], ["--groups"], ["--to-config", "absent"], ["--to", "a:b"]]
+)
+def test_wrong_options_are_usage_errors(pair, flags):
+    assert run(pair, *flags).exit_code == 2
+
+
+def test_the_same_cluster_under_another_name_is_refused(pair):
+    result = run(pair, "--yes", target=pair.source.bootstrap_servers.replace("127.0.0.1", "localhost"))
+    assert result.exit_code == 1 and "the same cluster" in result.stderr
+
+
+def test_a_target_that_refuses_is_named_with_what_has_arrived(pair):
+    pair.numbered("refused", 100, max_message_bytes="1000")
+    with pair.target.add_rule("Produce", topic="refused", error="TOPIC_AUTHORIZATION_FAILED", after=2):
+        result = run(pair, "-t", "refused", "--records", "--yes")
+    assert result.exit_code == 1 and "Target: refused-0: TOPIC_AUTHORIZATION_FAILED" in result.stdout
+    assert f"records arrived: {len(pair.numbers('refused'))}\n" in result.stdout
+    assert run(pair, "-t", "refused", "--records", "--yes").exit_code == 0 and pair.numbers("refused") == list(range(100))
+
+
+def test_records_that_the_source_deletes_meanwhile_are_reported(pair):
+    pair.numbered("shrinks", 30)
+    plan = pair.plan("shrinks")
+    delete_records(pair.here, {TopicPartition("shrinks", 0): 13})
+    report = run_copy(plan)
+    assert report.problems == ["shrinks-0: the source deleted records before they were copied. Offsets missed: 13"]
+    assert report.equal == {"shrinks": 17} and pair.numbers("shrinks") == list(range(13, 30))
+
+    pair.add("shrinks", [30])
+    plan = pair.plan("shrinks")
+    pair.source.delete_topic("shrinks")
+    pair.numbered("shrinks", 40)
+    assert "deleted and created again" in run_copy(plan).problems[0]
+    with pytest.raises(CopyError, match="exists at the target"):
+        pair.copy("shrinks")
+
+
+def test_a_target_that_has_lost_records_is_not_continued(pair):
+    pair.numbered("lost", 10)
+    group = pair.plan("lost").bookmark_group
+    pair.copy("lost")
+    partition = TopicPartition("lost", 0)
+    save_bookmarks(pair.there, group, {partition: load_bookmarks(pair.there, group)[partition]._replace(target_end=12, copied=12)})
+    assert pair.copy("lost").problems == ["Target: lost-0: The log has lost records, and no longer reaches offset 12."]
+
+
+def test_a_cancel_creates_nothing_more(pair):
+    pair.numbered("stopped", 1)
+    cancel = threading.Event()
+    cancel.set()
+    report = run_copy(pair.plan("stopped"), cancel=cancel)
+    assert report.is_interrupted and report.problems == ["Stopped."] and "stopped" not in pair.there.metadata().topics
+
+
+def test_a_stored_bookmark_opens_and_rubbish_does_not():
+    stored = (
+        '{"format": 1, "bookmark": {"topic_ids": "a/b", "is_created": true, "producer_id": 7, "producer_epoch": 0, "source_start": 1,'
+        ' "source_end": 9, "target_start": 0, "target_end": 6, "copied": 6, "missed": 0, "next_count": 2, "next_source_end": 11}}'
+    )
+    assert parse_bookmark(stored) == Bookmark("a/b", True, 7, 0, 1, 9, 0, 6, 6, 0, 2, 11)
+    rubbish = (
+        "",
+        "[]",
+        "7",
+        "[" * 4000,
+        json.dumps({"bookmark": {}}),
+        stored.replace("9", '"9"'),
+        stored.replace('t": 1, "b', 't": 2, "b'),
+    )
+    assert not any(map(parse_bookmark, rubbish))
+
+
+@pytest.mark.thorough
+def test_an_open_transaction_ends_the_copy_and_a_group_with_members_refuses(pair):
+    pair.numbered("open", 3)
+    commit_offsets(pair.here, "busy", {TopicPartition("open", 0): Committed(2)})
+    producer = Producer({"bootstrap.servers": pair.source.bootstrap_servers, "transactional.id": "open", "log_level": 0})
+    producer.init_transactions(WAIT_S)
+    producer.begin_transaction()
+    producer.produce("open", b"3")
+    assert producer.flush(WAIT_S) == 0
+    assert "ends at offset 3, where an open transaction begins" in pair.plan("open").notes[0]
+    assert pair.copy("open").equal == {"open": 3}
+    producer.commit_transaction(WAIT_S)
+    with closing(Consumer({"bootstrap.servers": pair.target.bootstrap_servers, "group.id": "busy", "log_level": 0})) as member:
+        member.subscribe(["open"])
+        wait_for(lambda: (member.poll(0.05), member.assignment())[1] or None, "the member has joined")
+        report = pair.copy("open", groups=["busy"])
+    assert "Group busy has members" in report.problems[0] and pair.numbers("open") == [0, 1, 2, 3]
+
+
+@pytest.mark.thorough
+def test_secure_clusters_with_acls_and_fewer_brokers():
+    with Lab(2, 1, config=ANY_TIME, secure=True) as source, Lab(1, 1, combined=True, secure=True) as target:
+        both = Pair(source, target)
+        with both.here, both.there:
+            source.create_topic("orders", 1, 2)
+            both.add("orders", range(10))
+            acls = [
+                Acl(ResourceType.TOPIC, name, PatternType.PREFIXED, "User:kim", "*", AclOperation.READ, Permission.ALLOW)
+                for name in ("ord", "x")
+            ]
+            create_acls(both.here, acls)
+            wait_for(lambda: all({*acls} <= {*describe_acls(both.here, node_id=one)} for one in source.broker_ids), "the ACLs")
+            files = ["--from-config", str(source.access.properties_file), "--to-config", str(target.access.properties_file)]
+            result = run(both, *files, "-t", "orders", "--records", "--acls", "--yes")
+            assert result.exit_code == 0 and "brokers for only 1" in result.stdout and "SCRAM credentials" in result.stdout
+            assert {*acls} & {*describe_acls(both.there)} == {acls[0]}
+            sent, arrived = (read_topic(lab.bootstrap_servers, "orders", security=lab.client_config()) for lab in (source, target))
+            assert sent == arrived and len(sent[0]) == 10
