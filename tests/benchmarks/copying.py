@@ -1,6 +1,6 @@
 """The rate and the memory of ``kafkalab copy``, beside ``kcat`` piped into ``kcat``. Each is timed as a command, from start to end.
 
-``python -m tests.benchmarks.copying [RECORDS] [RUNS]``, on Linux or macOS. The copy's time includes its comparison, which kcat does not make.
+``python -m tests.benchmarks.copying [RECORDS] [RUNS]``. The copy's time includes its comparison, which kcat does not make.
 """
 
 from __future__ import annotations
@@ -76,7 +76,10 @@ def main(records: int = 4_000_000, runs: int = 3) -> None:
             took_s = statistics.median(seconds for seconds, _ in copies)
             line = f"{title:26} {count:10,} records: copy {count / took_s:9,.0f}/s in {max(size for _, size in copies):.0f} MB"
             piped_s = statistics.median(pipes) if pipes else 0
-            print(f"{line}; kcat {count / piped_s:9,.0f}/s; ratio {piped_s / took_s:.2f}" if pipes else f"{line}; kcat was not found", flush=True)
+            print(
+                f"{line}; kcat {count / piped_s:9,.0f}/s; ratio {piped_s / took_s:.2f}" if pipes else f"{line}; kcat was not found",
+                flush=True,
+            )
 
 
 if __name__ == "__main__":

@@ -35,9 +35,10 @@ PAGE_OF = {
     "writing-lessons.md": ("lesson", "app", "console-producer"),
     "troubleshooting.md": ("serve", "app"),
     "writing.md": ("import", "export"),
+    "copy.md": ("copy",),
 }
 """The commands whose options each page names."""
-TABLES = {"serve": "serve.md", "simulate": "simulator.md", "import": "writing.md"}
+TABLES = {"serve": "serve.md", "simulate": "simulator.md", "import": "writing.md", "copy": "copy.md"}
 """Commands with a table of all their options."""
 
 

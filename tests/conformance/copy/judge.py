@@ -53,7 +53,9 @@ def copy_under_kills(source: str, target: str, total: int, kills: dict[str, Call
     def arrived() -> int:
         assert process.poll() is None, "the copy has ended before a kill"
         with suppress(ClientError):
-            ends.update({where: one.offset for where, one in list_offsets(watcher, dict.fromkeys(PARTITIONS, LATEST), partial=True).items()})
+            ends.update(
+                {where: one.offset for where, one in list_offsets(watcher, dict.fromkeys(PARTITIONS, LATEST), partial=True).items()}
+            )
         return sum(ends.values())
 
     process = subprocess.Popen(command, stdout=subprocess.DEVNULL)

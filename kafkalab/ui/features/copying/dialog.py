@@ -15,7 +15,7 @@ from kafkalab.engine.common.config import ConfigError
 from kafkalab.records.times import parse_time
 from kafkalab.ui.bridge.give_way import GiveWay
 from kafkalab.ui.bridge.jobs import Job
-from kafkalab.ui.bridge.saved_clusters import Switcher, bootstrap_address
+from kafkalab.ui.bridge.saved_clusters import SavedCluster, Switcher, bootstrap_address
 from kafkalab.ui.language import tr, tr_message
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.theme.plain_text import visible
@@ -37,8 +37,6 @@ class CopyDialog(FormDialog):
         self._context = context
         self._outcome: CopyPlan | CopyReport | None = None
         self._give_way = GiveWay(self)
-        switcher = cast("Switcher | None", context.services.get("clusters"))
-        self._saved = lambda: [entry for entry in switcher.library.entries() if entry.address] if switcher else []
         self.address = self.add_field(tr("Bootstrap servers"), QLineEdit(placeholderText="localhost:9092"))
         self.address.setCompleter(completer([entry.address for entry in self._saved()], self))
         self.properties = FileField(tr("Client properties"), tr("Client properties") + " (*.properties *.conf *.config)")
@@ -51,7 +49,8 @@ class CopyDialog(FormDialog):
         self.last = self.add_field(tr("How many"), QSpinBox(minimum=1, maximum=_COUNT_MAX, value=1000))
         self.since = self.add_field(tr("Since"), QLineEdit("1 h"))
         self.groups = self.add_field(tr("Offsets of groups"), QLineEdit(placeholderText=tr("none; * for all, or names")))
-        self.replicas = self.add_field(tr("Replicas"), QSpinBox(specialValueText=tr("As at the source")))
+        self.replicas = self.add_field(tr("Replicas"), QSpinBox())
+        self.replicas.setSpecialValueText(tr("As at the source"))
         self.acls = self.add_field("", QCheckBox(tr("Copy ACLs")))
         self.into_existing = self.add_field("", QCheckBox(tr("Append to topics that the target already has")))
         self.lines = QPlainTextEdit(
@@ -73,8 +72,8 @@ class CopyDialog(FormDialog):
         kind = self.records.currentIndex()
         for field, is_shown in ((self.last, kind == LAST_RECORDS), (self.since, kind == RECORDS_SINCE)):
             self.form.setRowVisible(field, is_shown)
-        for field in (self.groups, self.into_existing):
-            field.setEnabled(kind != NO_RECORDS)
+        self.groups.setEnabled(kind != NO_RECORDS)
+        self.into_existing.setEnabled(kind != NO_RECORDS)
         self._show(None, ())
         super().check()
 
@@ -139,6 +138,10 @@ class CopyDialog(FormDialog):
                 self.show()
             elif self.isHidden():
                 self._context.tell(tr_message(outcome.verdict))
+
+    def _saved(self) -> list[SavedCluster]:
+        switcher = cast("Switcher | None", self._context.services.get("clusters"))
+        return [] if switcher is None else [entry for entry in switcher.library.entries() if entry.address]
 
     def _show(self, plan: CopyPlan | None, lines: Iterable[str]) -> None:
         self.plan = plan
