@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 
 LOGGER = "org.slf4j:slf4j-simple:1.7.36"
-ARTIFACTS = {"connect": ("connect-runtime", "connect-json", "connect-file"), "word-count": ("kafka-streams-examples",)}
+ARTIFACTS = {"connect": ("connect-runtime", "connect-json", "connect-file", "connect-mirror"), "word-count": ("kafka-streams-examples",)}
 NEWER = {"word-count": ("org.apache.kafka:kafka-streams:4.4.0", "org.apache.kafka:kafka-clients:4.4.0")}
 """Streams sends the description of its topology since 4.4, whose examples are not in Maven Central."""
 REPOSITORY = Path.home() / ".m2" / "repository"

@@ -43,6 +43,11 @@ CONFIG = {
 COPY_TIMEOUT_S = 300
 
 
+def say(line: str) -> None:
+    sys.stdout.write(f"{line}\n")
+    sys.stdout.flush()
+
+
 def copy_under_kills(source: str, target: str, total: int, kills: dict[str, Callable[[], object]], rng: random.Random) -> None:
     command = [sys.executable, "-m", "kafkalab", "copy", "--from", source, "--to", target, "--records", "--groups", "--yes"]
     victims = [*kills, "the command", "the command"]
@@ -68,7 +73,7 @@ def copy_under_kills(source: str, target: str, total: int, kills: dict[str, Call
                 kills.get(victim, process.kill)()
                 count = sum(ends.values())
                 assert count < total, "all had arrived before a kill"
-                print(f"  killed {victim} after {count:,} records", flush=True)
+                say(f"  killed {victim} after {count:,} records")
                 if victim not in kills:
                     process.wait()
                     with suppress(ClientError):
@@ -121,12 +126,12 @@ def judge(seed: int, records: int, folder: Path) -> int:
                 lab.delete_topic(TOPIC)
                 mortal.wait_ready()
                 wait_for(lambda: is_led_as_preferred(there), "Kafka's restarted broker leads again")
-            print("To KafkaLab" if target == ours else f"To Apache Kafka {VERSION}", flush=True)
+            say("To KafkaLab" if target == ours else f"To Apache Kafka {VERSION}")
             copy_under_kills(source, target, total, kills, rng)
             assert contents(read_topic(target, TOPIC, isolation="read_uncommitted")) == contents(sent), "the records differ"
             assert committed_offsets(client, GROUP) == expected
             assert describe_topic(client, TOPIC)["min.insync.replicas"].own_value == "2"
-            print(f"  {total:,} records and {len(expected)} offsets are equal; {records - total:,} aborted ones were left out", flush=True)
+            say(f"  {total:,} records and {len(expected)} offsets are equal; {records - total:,} aborted ones were left out")
         steady.kill()
     return total
 
