@@ -31,6 +31,7 @@ from kafkalab.engine.protocol.releases import KafkaRelease
 from kafkalab.engine.raft.node import RaftNode
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.security.authorizer import Authorizer
+from kafkalab.engine.share.leader import ShareLeader
 from kafkalab.engine.telemetry.hub import TelemetrySink
 
 if TYPE_CHECKING:
@@ -76,6 +77,7 @@ class BrokerServices:
     group_coordinator: GroupCoordinator
     share_coordinator: ShareCoordinator
     share_state: ShareStateClient
+    share_leader: ShareLeader
     transactions: TransactionCoordinator
     verifier: TransactionVerifier
     controller_channel: ControllerChannel

@@ -6,7 +6,7 @@ emitted as an event, but not repeated while it stays the same.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.broker.context import RequestContext
@@ -52,14 +52,14 @@ class TopicCreation:
         self._failures: dict[str, str] = {}
         """The cause of the last failure by topic, oldest first."""
 
-    def create(self, names: Iterable[str]) -> None:
-        """Request topics with this broker's defaults."""
+    def create(self, names: Iterable[str], configs: Mapping[str, str] | None = None) -> None:
+        """Request topics with this broker's defaults, and with ``configs`` unless they are internal."""
         wanted = [name for name in dict.fromkeys(names) if name not in self._asked]
         if not wanted:
             return
         self._asked.update(wanted)
         body: CreateTopicsRequest.Body = {
-            "topics": [self._wanted(name) for name in wanted],
+            "topics": [self._wanted(name, configs or {}) for name in wanted],
             "timeout": int(TIMEOUT_MS),
             "validate_only": False,
         }
@@ -94,12 +94,13 @@ class TopicCreation:
         for topic in () if response is None else response.topics:
             self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
 
-    def _wanted(self, name: str) -> CreateTopicsRequest.Topic.Body:
+    def _wanted(self, name: str, own: Mapping[str, str]) -> CreateTopicsRequest.Topic.Body:
         config = self._config
         if name not in _REPLICATION_FACTORS:
             # Values that are not set on this broker are left to the controller.
             partitions, factor = (config.get_int(key) if key in config.overrides else -1 for key in ("num.partitions", _REPLICATION_FACTOR))
-            return {"name": name, "num_partitions": partitions, "replication_factor": factor}
+            topic: CreateTopicsRequest.Topic.Body = {"name": name, "num_partitions": partitions, "replication_factor": factor}
+            return {**topic, "configs": [{"name": key, "value": value} for key, value in own.items()]} if own else topic
         if name == OFFSETS_TOPIC:
             configs = {
                 "cleanup.policy": "compact",

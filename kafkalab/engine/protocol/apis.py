@@ -34,8 +34,6 @@ class ApiSpec:
 
 
 _B, _C, _BC = (True, False), (False, True), (True, True)
-_NOT_SERVED: Final = (False, False)
-"""Only for requests that the tools send to other clusters."""
 _Z: Final = (False, False)
 """Served by brokers on ZooKeeper alone: see :func:`served_on_zookeeper`."""
 _NEVER: Final = 0x7FFF
@@ -123,8 +121,8 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.DESCRIBE_TOPIC_PARTITIONS: (0, 0, 0, _B, False),
     ApiKey.SHARE_GROUP_HEARTBEAT: (1, 1, 0, _B, False),
     ApiKey.SHARE_GROUP_DESCRIBE: (1, 1, 0, _B, False),
-    ApiKey.SHARE_FETCH: (1, 2, 0, _NOT_SERVED, False),
-    ApiKey.SHARE_ACKNOWLEDGE: (1, 2, 0, _NOT_SERVED, False),
+    ApiKey.SHARE_FETCH: (1, 2, 0, _B, False),
+    ApiKey.SHARE_ACKNOWLEDGE: (1, 2, 0, _B, False),
     ApiKey.ADD_RAFT_VOTER: (0, 1, 0, _BC, True),
     ApiKey.REMOVE_RAFT_VOTER: (0, 0, 0, _BC, True),
     ApiKey.UPDATE_RAFT_VOTER: (0, 0, 0, _C, False),

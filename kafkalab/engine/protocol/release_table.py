@@ -75,6 +75,8 @@ CHANGES: Final[Mapping[str, Mapping[str, tuple[int, int]]]] = {
     "DescribeTopicPartitions": {"3.8": (0, 0)},
     "ShareGroupHeartbeat": {"4.1": (1, 1)},
     "ShareGroupDescribe": {"4.1": (1, 1)},
+    "ShareFetch": {"4.1": (1, 1), "4.2": (1, 2)},
+    "ShareAcknowledge": {"4.1": (1, 1), "4.2": (1, 2)},
     "AddRaftVoter": {"3.9": (0, 0), "4.2": (0, 1)},
     "RemoveRaftVoter": {"3.9": (0, 0)},
     "InitializeShareGroupState": {"4.1": (0, 0)},

@@ -33,6 +33,8 @@ from kafkalab.engine.security.authorizer import authorizer_of
 from kafkalab.engine.server.membership import BrokerMembership
 from kafkalab.engine.server.node_connections import NodeConnections, broker_address
 from kafkalab.engine.server.node_context import NodeContext
+from kafkalab.engine.share.dead_letters import DeadLetterWriter
+from kafkalab.engine.share.leader import ShareLeader
 from kafkalab.engine.telemetry.events import LogDirectoryFailed
 
 
@@ -112,6 +114,22 @@ class BrokerCores:
             clock=clock,
             image=image,
         )
+        self.share_leader = ShareLeader(
+            config=config,
+            clock=clock,
+            sink=sink,
+            image=image,
+            replicas=self.replica_manager,
+            store=self.share_state,
+            dead_letters=DeadLetterWriter(
+                config=config,
+                clock=clock,
+                image=image,
+                network=connections.network(f"{name}-dead-letters", address_of),
+                create_topic=topic_creation.create,
+            ),
+        )
+        self.replica_manager.add_leadership_listener(self.share_leader)
         self.replica_manager.add_leadership_listener(_CoordinatorLeadership(SHARE_GROUP_STATE_TOPIC, self.share_coordinator.runtime))
         self.replica_manager.add_leadership_listener(_CoordinatorLeadership(OFFSETS_TOPIC, self.group_coordinator))
         self.replica_manager.add_leadership_listener(_CoordinatorLeadership(TRANSACTIONS_TOPIC, self.transactions))
@@ -132,6 +150,7 @@ class BrokerCores:
             group_coordinator=self.group_coordinator,
             share_coordinator=self.share_coordinator,
             share_state=self.share_state,
+            share_leader=self.share_leader,
             transactions=self.transactions,
             verifier=TransactionVerifier(
                 config=config,
@@ -188,6 +207,7 @@ class BrokerCores:
         self.lifecycle.close()
         self.group_coordinator.shutdown()
         self.transactions.shutdown()
+        self.share_leader.shutdown()
         self.share_state.close()
         self.share_coordinator.runtime.close()
         self.replica_manager.shutdown()
@@ -210,6 +230,7 @@ class BrokerCores:
         self.group_coordinator.on_image(delta, image)
         self.transactions.on_image(delta)
         self.share_coordinator.on_image(delta)
+        self.share_leader.publish(delta, image)
         self._throttling.publish(delta, image)
         self._client_metrics.publish(delta, image)
         self.lifecycle.publish(delta, image)

@@ -44,7 +44,8 @@ CLIENT_ID_MAX: Final = 64
 _FIRST: Final = struct.Struct(">ihhih")
 _PEER_ASKS: Final = frozenset(
     {ApiKey.FETCH, ApiKey.LIST_OFFSETS, ApiKey.OFFSET_FOR_LEADER_EPOCH, ApiKey.WRITE_TXN_MARKERS, ApiKey.ADD_PARTITIONS_TO_TXN}
-    | {*PUSHED, *TO_ELECTED_BROKER, ApiKey.CREATE_TOPICS}
+    | {*PUSHED, *TO_ELECTED_BROKER, ApiKey.CREATE_TOPICS, ApiKey.PRODUCE}
+    | {key for key in ApiKey if "SHARE_GROUP_STATE" in key.name}
 )
 _MEMBER: Final = re.compile(r"(?:broker|controller)-(\d+)-[a-z-]+|raft-client-(\d+)")
 _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DESCRIBE_CLUSTER})

@@ -100,6 +100,7 @@ _OF_BROKERS: Final = (
     Case(K.CONSUMER_GROUP_HEARTBEAT, "All Read", listed("subscribed_topic_names", member_epoch=5, **MEMBER)),
     Case(K.CONSUMER_GROUP_DESCRIBE, DESCRIBE, listed("group_ids")),
     Case(K.SHARE_GROUP_HEARTBEAT, "All Read", listed("subscribed_topic_names", group_id="open-none", member_id="m", member_epoch=5)),
+    *(Case(key, "All Read", {**MEMBER, "share_session_epoch": 1}) for key in (K.SHARE_FETCH, K.SHARE_ACKNOWLEDGE)),
     Case(K.SHARE_GROUP_DESCRIBE, DESCRIBE, listed("group_ids")),
     Case(
         K.DESCRIBE_SHARE_GROUP_OFFSETS, DESCRIBE, lambda cluster, names: {"groups": [{"group_id": name, "topics": None} for name in names]}

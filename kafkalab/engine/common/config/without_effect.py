@@ -40,8 +40,6 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "create.topic.policy.class.name",
         "delete.records.purgatory.purge.interval.requests",
         "early.start.listeners",
-        "errors.deadletterqueue.auto.create.topics.enable",
-        "errors.deadletterqueue.topic.name.prefix",
         "fetch.purgatory.purge.interval.requests",
         "follower.fetch.last.tiered.offset.enable",
         "group.coordinator.append.linger.ms",
@@ -49,19 +47,9 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "group.coordinator.cached.buffer.max.bytes",
         "group.coordinator.threads",
         "group.share.assignors",
-        "group.share.delivery.count.limit",
         "group.share.dlq.manager.class.name",
         "group.share.initialize.retry.interval.ms",
-        "group.share.max.delivery.count.limit",
-        "group.share.max.partition.max.record.locks",
-        "group.share.max.record.lock.duration.ms",
-        "group.share.max.share.sessions",
-        "group.share.min.delivery.count.limit",
-        "group.share.min.partition.max.record.locks",
-        "group.share.min.record.lock.duration.ms",
-        "group.share.partition.max.record.locks",
         "group.share.persister.class.name",
-        "group.share.record.lock.duration.ms",
         "inter.broker.protocol.version",
         "internal.metadata.delete.delay.millis",
         "internal.metadata.max.batch.size.in.bytes",
@@ -109,7 +97,6 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
 
 TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
     {
-        "errors.deadletterqueue.group.enable",
         "local.retention.bytes",
         "local.retention.ms",
         "remote.log.copy.disable",
@@ -118,9 +105,7 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
     }
 )
 GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
-    name
-    for name in GROUP_CONFIGS
-    if not name.startswith(("consumer.", "streams.", "share.session.", "share.heartbeat.", "share.assignment."))
+    name for name in GROUP_CONFIGS if not name.startswith(("consumer.", "streams.", "share.", "errors."))
 )
 
 _OF_ONE_LISTENER: Final = frozenset(

@@ -16,7 +16,6 @@ KAFKA = """
     77:1-1 78:1-2 79:1-2 80:0-1 81:0-0 83:0-0 84:0-0 85:0-1 86:0-0 87:0-1 88:0-0 89:0-0 90:0-1 91:0-0 92:0-0
 """
 """The lowest and highest version by API key."""
-SHARE_GROUPS = {78, 79}
 RAISED_IN_4_4 = {18: (0, 5), 28: (0, 6), 42: (0, 3), 88: (0, 1), 89: (0, 1), 93: (0, 0)}
 CLIENT_METRICS = {71: (0, 0), 72: (0, 0)}
 """Kafka lists them only with a plugin that receives the metrics."""
@@ -27,4 +26,4 @@ def test_a_broker_returns_the_same_as_kafka_except_for_missing_apis() -> None:
     told = ask(services, ApiKey.API_VERSIONS, 4, {"client_software_name": "t", "client_software_version": "1"})
     versions = {row.api_key: (row.min_version, row.max_version) for row in told.api_keys}
     at_kafka = {int(key): (int(low), int(high)) for key, low, high in re.findall(r"(\d+):(\d+)-(\d+)", KAFKA)}
-    assert versions == {key: served for key, served in at_kafka.items() if key not in SHARE_GROUPS} | CLIENT_METRICS | RAISED_IN_4_4
+    assert versions == at_kafka | CLIENT_METRICS | RAISED_IN_4_4

@@ -55,7 +55,11 @@ def broker_settings_read() -> frozenset[str]:
     defaults_of_topics = {
         synonym.broker_name for name, chain in TOPIC_SYNONYMS.items() if name in topic_settings_read() for synonym in chain
     }
-    return frozenset((BROKER_CONFIGS.keys() & names_in_the_engine()) | defaults_of_topics | OWNED_KEYS | LISTENER_KEYS | COMPOSED)
+    of_groups = [name.partition(".") for name in GROUP_CONFIGS.keys() & names_in_the_engine()]
+    defaults_and_bounds = {f"group.{kind}.{bound}{rest}" for kind, _, rest in of_groups for bound in ("", "min.", "max.")}
+    return frozenset(
+        (BROKER_CONFIGS.keys() & (names_in_the_engine() | defaults_and_bounds)) | defaults_of_topics | OWNED_KEYS | LISTENER_KEYS | COMPOSED
+    )
 
 
 def test_each_broker_setting_is_used_or_marked_as_without_effect() -> None:

@@ -30,7 +30,7 @@ from kafkalab.engine.telemetry.wording.rules import rule_words
             "Heartbeat cannot give UNKNOWN_PRODUCER_ID. The nearest is UNKNOWN_MEMBER_ID",
         ),
         ({"api": "Produce", "error": "NONE"}, "Produce cannot give NONE."),
-        ({"error": "SHARE_SESSION_NOT_FOUND"}, "A rule cannot give SHARE_SESSION_NOT_FOUND."),
+        ({"error": "STALE_CONTROLLER_EPOCH"}, "A rule cannot give STALE_CONTROLLER_EPOCH."),
         ({"api": "Produce"}, "exactly one of"),
         ({"hold": True, "close": True}, "exactly one of"),
         ({"drop": "respons"}, "The nearest is response."),

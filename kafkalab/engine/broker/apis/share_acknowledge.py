@@ -1,0 +1,42 @@
+"""ShareAcknowledge, versions 1 and 2: accepts, releases or rejects records that a member of a share group holds (KIP-932).
+
+v2 can renew their locks (KIP-1222). The request continues the member's share session, or closes it, which releases the records that
+the member still holds. The rules are in :mod:`~kafkalab.engine.share.partition`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.broker.share_requests import Outcomes, acknowledge, authorize_member, error_fields, member_of, response_of
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.share.session import CLOSING_EPOCH, OPENING_EPOCH
+
+if TYPE_CHECKING:
+    from kafkalab.engine.broker.context import RequestContext
+    from kafkalab.engine.broker.services import BrokerServices
+    from kafkalab.engine.protocol.messages import ShareAcknowledgeRequest, ShareAcknowledgeResponse
+
+authorize = authorize_member
+
+
+def handle(services: BrokerServices, ctx: RequestContext[ShareAcknowledgeResponse.Body], request: ShareAcknowledgeRequest) -> None:
+    """Respond when the share coordinator has the acknowledgements."""
+    group_id, member_id = member_of(services, ctx, request)
+    if request.share_session_epoch == OPENING_EPOCH:
+        raise ApiError(Errors.INVALID_SHARE_SESSION_EPOCH, "Only ShareFetch can open a share session.")
+    session = services.share_leader.session(group_id, member_id, request.share_session_epoch)
+
+    def respond(outcomes: Outcomes) -> None:
+        named = [(topic.topic_id, part.partition_index) for topic in request.topics for part in topic.partitions]
+        body = response_of(services, ctx, session, {key: error_fields(outcomes.get(key)) for key in named})
+        if request.share_session_epoch == CLOSING_EPOCH:
+            services.share_leader.close_session(session)
+        ctx.respond(body)
+
+    acknowledge(services, ctx, request, session, respond)
+
+
+def error_response(request: ShareAcknowledgeRequest, error: Errors, message: str | None, version: int) -> ShareAcknowledgeResponse.Body:
+    """The error is returned at the top level only."""
+    return {"error_code": int(error), "error_message": message}

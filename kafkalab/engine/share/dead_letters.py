@@ -1,0 +1,186 @@
+"""Writes a dead letter for each record that a share group has rejected or has failed to process (KIP-1191).
+
+A letter is written at least once: a new leader repeats those whose records are still archiving. Its headers say where the record is
+and what happened to it. The letters of a partition all go to one partition of the dead-letter topic.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import Record, build_batch, iter_headers, records_of
+from kafkalab.engine.replica.hosted import DISK_ERRORS
+
+if TYPE_CHECKING:
+    from kafkalab.engine.common.config import BrokerConfig
+    from kafkalab.engine.common.time import Clock
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.metadata.image import MetadataImage, TopicImage
+    from kafkalab.engine.protocol.messages import ProduceResponse
+    from kafkalab.engine.protocol.network import Network
+    from kafkalab.engine.share.partition import SharePartition
+    from kafkalab.engine.share.window import OffsetRun
+
+ENABLED: Final = "errors.deadletterqueue.group.enable"
+RETRY_MS: Final = 250.0
+GIVES_UP_MS: Final = 120_000.0
+"""A producer's default for delivery.timeout.ms."""
+BATCH_BYTES_MAX: Final = 256 * 1024
+_FRAMING_BYTES: Final = 100
+"""More than a batch's header, and more than the lengths and deltas of a letter."""
+# Programs that read Kafka's dead letters may compare these texts.
+_REJECTED: Final = "Offset rejected by client."
+_EXHAUSTED: Final = "Offset delivery count exceeded the threshold."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeadLetterWriter:
+    """Produces with acks=all, over the network also to its own broker."""
+
+    config: BrokerConfig
+    clock: Clock
+    image: MetadataImage
+    network: Network
+    create_topic: Callable[[Sequence[str], Mapping[str, str]], None]
+
+    def write(self, share: SharePartition, runs: Sequence[OffsetRun], on_done: Callable[[int, str], None]) -> None:
+        """``on_done`` gets the number of letters written, and why others were not. It is not called once the share-partition is closed."""
+        _LetterDelivery(self, share, runs, on_done).send()
+
+    def topic(self, name: str) -> TopicImage | None:
+        """The dead-letter topic; None while it is being created.
+
+        :raises ApiError: if it may not be used.
+        """
+        prefix = self.config.get("errors.deadletterqueue.topic.name.prefix") or ""
+        if name.startswith("__") or not name.startswith(str(prefix)):
+            raise ApiError(
+                Errors.INVALID_CONFIG, f"The name of the dead-letter topic {name} must begin with '{prefix}', and not with '__'."
+            )
+        topic = self.image.topic(name)
+        if topic is None:
+            if not self.config.get_boolean("errors.deadletterqueue.auto.create.topics.enable"):
+                raise ApiError(
+                    Errors.UNKNOWN_TOPIC_OR_PARTITION, f"The dead-letter topic {name} does not exist. Create it with {ENABLED}=true."
+                )
+            self.create_topic([name], {ENABLED: "true"})
+        elif self.image.topic_config(name).get(ENABLED, "").strip().lower() != "true":
+            raise ApiError(Errors.INVALID_CONFIG, f"The dead-letter topic {name} needs {ENABLED}=true.")
+        return topic
+
+
+class _LetterDelivery:
+    """Sends the letters of some runs, one batch after the other."""
+
+    def __init__(
+        self, writer: DeadLetterWriter, share: SharePartition, runs: Sequence[OffsetRun], on_done: Callable[[int, str], None]
+    ) -> None:
+        self._writer = writer
+        self._share = share
+        self._on_done = on_done
+        self._letters = _letters(share, runs, writer.clock.wall_ms())
+        self._next = next(self._letters, None)
+        self._batch: list[Record] = []
+        self._written = 0
+        self._failure = ""
+        self._gives_up_ms = writer.clock.now_ms() + GIVES_UP_MS
+
+    def send(self) -> None:
+        writer, share = self._writer, self._share
+        if share.error is not None:
+            return
+        name = share.settings.dead_letter_topic
+        if not name or not (self._batch or self._next):
+            self._on_done(self._written, self._failure)
+            return
+        try:
+            topic = writer.topic(name)
+        except ApiError as refusal:
+            self._on_done(self._written, refusal.message or "")
+            return
+        index = share.key.partition % len(topic.partitions) if topic and topic.partitions else 0
+        if topic is None or (registration := topic.partitions.get(index)) is None or registration.leader < 0:
+            self._retry(Errors.LEADER_NOT_AVAILABLE)
+            return
+        if not self._batch:
+            self._fill(int(writer.image.topic_config(name).get("max.message.bytes") or writer.config.get_int("message.max.bytes")))
+        timeout_ms = writer.config.get_int("request.timeout.ms")
+        writer.network.send(
+            registration.leader,
+            ApiKey.PRODUCE,
+            {
+                "acks": -1,
+                "timeout": timeout_ms,
+                "topic_data": [{"topic_id": topic.topic_id, "partition_data": [{"index": index, "records": build_batch(self._batch)}]}],
+            },
+            self._answered,
+            timeout_ms=timeout_ms,
+        )
+
+    def _fill(self, bytes_max: int) -> None:
+        room = min(bytes_max, BATCH_BYTES_MAX) - _FRAMING_BYTES
+        while (letter := self._next) is not None:
+            room -= _FRAMING_BYTES + len(letter.key or b"") + len(letter.value or b"")
+            room -= sum(len(name) + len(content or b"") for name, content in letter.headers)
+            if room < 0 and self._batch:
+                return
+            self._batch.append(letter)
+            self._next = next(self._letters, None)
+
+    def _answered(self, response: ProduceResponse | None) -> None:
+        codes = [] if response is None else [part.error_code for topic in response.responses for part in topic.partition_responses]
+        error = Errors.of(codes[0]) if codes else Errors.NETWORK_EXCEPTION
+        if error.retriable:
+            self._retry(error)
+            return
+        if error:
+            # The next batch may be taken, as when this one is a record that is too large.
+            self._failure = self._refusal(error)
+        else:
+            self._written += len(self._batch)
+        self._batch = []
+        self.send()
+
+    def _retry(self, error: Errors) -> None:
+        if self._writer.clock.now_ms() < self._gives_up_ms:
+            self._writer.clock.call_later(RETRY_MS, self.send)
+        elif self._share.error is None:
+            self._on_done(self._written, self._refusal(error))
+
+    def _refusal(self, error: Errors) -> str:
+        return f"The write to the dead-letter topic {self._share.settings.dead_letter_topic} has failed with {error.name}."
+
+
+def _letters(share: SharePartition, runs: Sequence[OffsetRun], now_ms: int) -> Iterator[Record]:
+    topic, index = share.partition.topic_partition
+    originals: dict[int, Record] = {}
+    read_end = 0
+    for run in runs:
+        # The cause is not stored, so a new leader goes by the delivery count.
+        cause = _REJECTED if run.is_rejected or run.delivery_count < share.settings.delivery_limit else _EXHAUSTED
+        for offset in range(run.first, run.end):
+            if share.settings.copies_records and offset >= read_end:
+                originals, read_end = _read_batch(share.partition.log, offset)
+            facts = {"topic": topic, "partition": index, "offset": offset, "group": share.key.group_id}
+            facts |= {"delivery.count": run.delivery_count, "message": cause}
+            headers = tuple((f"__dlq.errors.{name}", str(value).encode()) for name, value in facts.items())
+            original = originals.get(offset)
+            yield Record(0, now_ms, original.key if original else None, original.value if original else None, headers)
+
+
+def _read_batch(log: Log, offset: int) -> tuple[dict[int, Record], int]:
+    """The records of the batch at an offset, and its end. A record that is gone or unreadable gets a letter with headers only."""
+    end = offset + 1
+    try:
+        chunk = log.read(offset, 1)
+        for at, header in iter_headers(chunk):
+            end = header.next_offset
+            if not header.is_control:
+                return {record.offset: record for record in records_of(chunk, at, header)}, end
+    except (ApiError, *DISK_ERRORS):
+        return {}, end
+    return {}, end

@@ -1,0 +1,175 @@
+"""The share sessions of one broker, and the share-partitions of the partitions that it leads.
+
+A share-partition is loaded by its group's first fetch, and closed with the leader epoch. It is also closed when the group has no
+session here any more, because the offsets of an empty group can be altered or deleted without the leader's knowledge.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.share.levels import InFlightLevels
+from kafkalab.engine.share.partition import SharePartition
+from kafkalab.engine.share.session import ShareSession
+from kafkalab.engine.share.settings import DeliverySettings, delivery_settings
+
+if TYPE_CHECKING:
+    from kafkalab.engine.common.config import BrokerConfig
+    from kafkalab.engine.common.ids import TopicPartition
+    from kafkalab.engine.common.time import Clock
+    from kafkalab.engine.coordinator.share.client import ShareStateClient
+    from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
+    from kafkalab.engine.replica.fetch_item import FetchItem
+    from kafkalab.engine.replica.manager import ReplicaManager
+    from kafkalab.engine.replica.partition import HostedPartition
+    from kafkalab.engine.share.dead_letters import DeadLetterWriter
+    from kafkalab.engine.share.window import LockHolder, OffsetRun
+    from kafkalab.engine.telemetry.hub import TelemetrySink
+
+
+@dataclass(slots=True)
+class _GroupAtLeader:
+    settings: DeliverySettings
+    sessions: dict[str, ShareSession] = field(default_factory=dict)
+    """By member id."""
+    shares: dict[tuple[str, int], SharePartition] = field(default_factory=dict)
+
+
+class ShareLeader:
+    """A listener of leadership and a publisher of metadata."""
+
+    def __init__(
+        self,
+        *,
+        config: BrokerConfig,
+        clock: Clock,
+        sink: TelemetrySink,
+        image: MetadataImage,
+        replicas: ReplicaManager,
+        store: ShareStateClient,
+        dead_letters: DeadLetterWriter,
+    ) -> None:
+        self.clock = clock
+        self.store = store
+        self.dead_letters = dead_letters
+        self.on_settled: Callable[[str, HostedPartition, Sequence[OffsetRun]], None] = lambda group_id, partition, runs: None
+        """Called with the runs whose states the share coordinator has just stored."""
+        self._config = config
+        self._image = image
+        self._replicas = replicas
+        self._levels = InFlightLevels(replicas.node_id, clock, sink)
+        self._groups: dict[str, _GroupAtLeader] = {}
+
+    # --- sessions --------------------------------------------------------------------------------
+
+    def open_session(self, group_id: str, holder: LockHolder) -> ShareSession | None:
+        """Begin a member's session; None if the broker has too many. If it replaces another, the member keeps its locks."""
+        group = self._groups.get(group_id) or _GroupAtLeader(delivery_settings(self._config, self._image, group_id))
+        if (former := group.sessions.get(holder.member_id)) is not None:
+            former.close()
+        elif sum(len(one.sessions) for one in self._groups.values()) >= self._config.get_int("group.share.max.share.sessions"):
+            return None
+        self._groups[group_id] = group
+        session = group.sessions[holder.member_id] = ShareSession(group_id, holder)
+        return session
+
+    def session(self, group_id: str, member_id: str, epoch: int) -> ShareSession:
+        """The session that a request continues or closes.
+
+        :raises ApiError: if there is none, or the request is not its next one.
+        """
+        group = self._groups.get(group_id)
+        session = None if group is None else group.sessions.get(member_id)
+        if session is None:
+            raise ApiError(Errors.SHARE_SESSION_NOT_FOUND, f"Member {member_id} has no share session on this broker.")
+        session.go_on(epoch)
+        return session
+
+    def close_session(self, session: ShareSession) -> None:
+        """End a session, and release the records that its member holds."""
+        if not session.is_closed:
+            group = self._groups[session.group_id]
+            del group.sessions[session.holder.member_id]
+            session.close()
+            for share in list(group.shares.values()):
+                share.release(session.holder.member_id)
+                self.changed(share)
+            self._maybe_forget(session.group_id)
+
+    def settings(self, group_id: str) -> DeliverySettings:
+        group = self._groups.get(group_id)
+        return delivery_settings(self._config, self._image, group_id) if group is None else group.settings
+
+    # --- share-partitions ------------------------------------------------------------------------
+
+    def share_partition(self, session: ShareSession, item: FetchItem, *, loads: bool) -> SharePartition:
+        """The share-partition that a session's request names.
+
+        :param loads: begin to load it if necessary.
+        :raises ApiError: if the item has an error or this broker does not lead it; without ``loads`` also if it is not loaded.
+        """
+        if item.error:
+            raise ApiError(Errors(item.error))
+        group = self._groups[session.group_id]
+        share = group.shares.get(item.key)
+        if share is None:
+            partition = self._replicas.partition_or_raise(item.key)
+            if not partition.is_leader or partition.topic_id != item.topic_id:
+                raise ApiError(Errors.NOT_LEADER_OR_FOLLOWER)
+            if loads:
+                share = group.shares[item.key] = SharePartition(session.group_id, partition, group.settings, self)
+        if share is None or not (loads or share.is_loaded):
+            raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The group has acquired no records from this leader.")
+        return share
+
+    def changed(self, share: SharePartition) -> None:
+        """Report a share-partition's state, and drop it if it is closed or no longer needed."""
+        group_id, tp = share.key.group_id, share.partition.topic_partition
+        group = self._groups.get(group_id)
+        if group is None or group.shares.get(tp) is not share:
+            return
+        if share.error is not None:
+            del group.shares[tp]
+            self._levels.forget(share)
+            self._maybe_forget(group_id)
+        elif not group.sessions and share.is_idle:
+            share.close(ApiError(Errors.SHARE_SESSION_NOT_FOUND))
+        elif share.is_loaded:
+            self._levels.mark(share)
+
+    def _maybe_forget(self, group_id: str) -> None:
+        if (group := self._groups.get(group_id)) is not None and not group.sessions and not group.shares:
+            del self._groups[group_id]
+
+    def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
+        # Not at once: that completes the partition's fetches, also the one that is reading.
+        self.clock.call_later(0, lambda: self._replicas.storage_failed(partition, error))
+
+    # --- leadership and settings -----------------------------------------------------------------
+
+    def on_leader(self, tp: TopicPartition, leader_epoch: int) -> None:
+        """Another broker may have led between two epochs of this one, so the state is loaded anew."""
+        for share in [share for group in self._groups.values() if (share := group.shares.get(tp)) is not None]:
+            if share.leader_epoch != leader_epoch:
+                share.close(ApiError(Errors.NOT_LEADER_OR_FOLLOWER))
+
+    def on_resigned(self, tp: TopicPartition) -> None:
+        self.on_leader(tp, -1)
+
+    def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
+        if delta.changed_configs or delta.changed_features:
+            for group_id, group in self._groups.items():
+                group.settings = delivery_settings(self._config, image, group_id)
+                for share in group.shares.values():
+                    share.settings = group.settings
+                    if share.is_loaded:
+                        self._levels.mark(share)
+
+    def shutdown(self) -> None:
+        """Answer all requests that wait."""
+        for share in [share for group in self._groups.values() for share in group.shares.values()]:
+            share.close(ApiError(Errors.NOT_LEADER_OR_FOLLOWER))
+        self._levels.close()

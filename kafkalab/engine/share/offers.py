@@ -1,0 +1,70 @@
+"""Finds the batches for a share-partition's next delivery. Batches are sent whole; the client skips records that it has not acquired."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from kafkalab.engine.log.disk.region import FileRegion
+from kafkalab.engine.record.batch import HEADER_BYTES, BatchHeader, iter_headers
+
+if TYPE_CHECKING:
+    from kafkalab.engine.log.partition.log import Log
+    from kafkalab.engine.share.partition import SharePartition
+
+
+class RecordOffer(NamedTuple):
+    """Records that were read and are not acquired yet: the available ones from ``first`` to before ``end``."""
+
+    first: int
+    end: int
+    records: bytes | FileRegion
+    has_more: bool  # the log has further records to read
+
+
+def find_offer(
+    share: SharePartition, max_records: int, max_bytes: int, *, is_exact: bool, min_one: bool, region_from: int
+) -> RecordOffer | None:
+    """Read as a consumer's Fetch does; None if there is nothing to deliver.
+
+    :param is_exact: keep to ``max_records`` even in the middle of a batch (KIP-1206).
+    :raises ApiError, OSError, StorageError: if the log cannot be read.
+    """
+    log, bound = share.partition.log, share.partition.high_watermark
+    if share.settings.reads_committed:
+        bound = log.last_stable_offset(bound)
+    share.follow_log_start()
+    while (plan := share.window.plan(max_records, bound, share.settings)) is not None:
+        first, end, end_max = plan
+        head = _batch_from(log, first)
+        if head is None or head.base_offset > first:
+            share.skip(first, bound if head is None else min(bound, head.base_offset))
+            continue
+        tail = head if end <= head.next_offset else _batch_from(log, end - 1)
+        read_end = min(bound, tail.next_offset) if tail is not None and tail.base_offset < end else end
+        records = log.read_chunk(first, max_bytes, max_offset=read_end, min_one=min_one, region_from=region_from)
+        if not records:
+            return None
+        read_end = log.end_of_read(first, records)
+        end = min(read_end, end if is_exact else end_max)
+        if share.settings.reads_committed:
+            _skip_aborted(share, first, read_end, records)
+        if share.window.count_available(first, end):
+            return RecordOffer(first, end, records, read_end < bound)
+    return None
+
+
+def _batch_from(log: Log, offset: int) -> BatchHeader | None:
+    """The first batch that ends at or after an offset."""
+    found = log.find(offset)
+    return None if found is None else next((header for _, header in found[0].headers(found[1], chunk_bytes=HEADER_BYTES)), None)
+
+
+def _skip_aborted(share: SharePartition, first: int, end: int, records: bytes | FileRegion) -> None:
+    """Share consumers get no list of aborted transactions: the leader leaves their records out."""
+    by_producer: dict[int, list[range]] = {}
+    for aborted in share.partition.log.aborted_between(first, end):
+        by_producer.setdefault(aborted.producer_id, []).append(range(aborted.first_offset, aborted.last_offset + 1))
+    if by_producer:
+        for _, header in iter_headers(records.read() if isinstance(records, FileRegion) else records):
+            if header.is_transactional and any(header.base_offset in offsets for offsets in by_producer.get(header.producer_id, ())):
+                share.skip(max(first, header.base_offset), header.next_offset)

@@ -1,0 +1,357 @@
+"""A share-partition: the delivery of one partition's records to one share group, within one leader epoch.
+
+The rules:
+
+* A fetch acquires available records for a member, until their lock ends. That is not stored, so a new leader delivers them again.
+* Every other change is stored by the share coordinator before it has any effect: only then is an acknowledgement confirmed, a
+  released record delivered again, or the start offset moved. One write is under way at a time; what changes meanwhile shares the next.
+* A record that comes back at the delivery limit is archived, like a rejected one. If the group has a dead-letter topic, such a
+  record is archiving until its dead letter is written.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections import Counter, deque
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Final, NamedTuple, Protocol
+
+from kafkalab.engine.common.acknowledgements import AcknowledgeType
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.coordinator.share.state import ShareState
+from kafkalab.engine.protocol.share_state_topic import SharePartitionKey, StateBatch
+from kafkalab.engine.replica.hosted import DISK_ERRORS
+from kafkalab.engine.replica.offsets import EARLIEST, LATEST, find_offset
+from kafkalab.engine.share.window import ACQUIRED, AVAILABLE, DONE, NO_HOLDER, DeliveryState, DeliveryWindow, LockHolder, OffsetRun
+from kafkalab.engine.telemetry.share import SETBACKS_TOLD_MAX, Setback, SetbackCause
+
+if TYPE_CHECKING:
+    from kafkalab.engine.coordinator.share.client import ShareStateClient
+    from kafkalab.engine.replica.delayed_fetch import FetchOperation
+    from kafkalab.engine.replica.fetch_item import FetchItem
+    from kafkalab.engine.replica.partition import HostedPartition
+    from kafkalab.engine.share.dead_letters import DeadLetterWriter
+    from kafkalab.engine.share.settings import DeliverySettings
+
+log = logging.getLogger(__name__)
+
+RETRY_MS: Final = 500.0
+_TRANSIENT: Final = frozenset(
+    {Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_LOAD_IN_PROGRESS}
+    | {Errors.NETWORK_EXCEPTION, Errors.REQUEST_TIMED_OUT}
+)
+_FOR_CLIENTS: Final = {
+    Errors.FENCED_LEADER_EPOCH: Errors.NOT_LEADER_OR_FOLLOWER,
+    Errors.FENCED_STATE_EPOCH: Errors.NOT_LEADER_OR_FOLLOWER,
+    Errors.GROUP_ID_NOT_FOUND: Errors.GROUP_ID_NOT_FOUND,
+    Errors.UNKNOWN_TOPIC_OR_PARTITION: Errors.UNKNOWN_TOPIC_OR_PARTITION,
+    **dict.fromkeys(_TRANSIENT, Errors.COORDINATOR_NOT_AVAILABLE),
+}
+"""What a client is told of the share coordinator's errors, as in Kafka. All others become UNKNOWN_SERVER_ERROR."""
+
+OnAcknowledged = Callable[[ApiError | None], None]
+
+
+class AcknowledgedRun(NamedTuple):
+    first: int
+    end: int
+    kind: int  # an AcknowledgeType
+
+
+class SharePartitionHost(Protocol):
+    """What a share-partition needs from its broker."""
+
+    clock: Clock
+    store: ShareStateClient
+    dead_letters: DeadLetterWriter
+    on_settled: Callable[[str, HostedPartition, Sequence[OffsetRun]], None]
+
+    def changed(self, share: SharePartition) -> None:
+        """Its state has changed; it may be idle or closed now."""
+
+
+class SharePartition:
+    """It begins to load its state at once."""
+
+    def __init__(self, group_id: str, partition: HostedPartition, settings: DeliverySettings, host: SharePartitionHost) -> None:
+        self.key = SharePartitionKey(group_id, partition.topic_id, partition.topic_partition.partition)
+        self.partition = partition
+        self.leader_epoch = partition.leader_epoch
+        self.settings = settings
+        self.window = DeliveryWindow(0)
+        self.is_loaded = False
+        self.error: ApiError | None = None
+        """Why it was closed. A closed share-partition does nothing; the next fetch loads a new one."""
+        self.waiters: dict[FetchOperation, FetchItem] = {}
+        """The fetches that wait for records."""
+        self.counts: Counter[str] = Counter()
+        """By the fields of DeliveryCounts."""
+        self.setbacks: deque[Setback] = deque(maxlen=SETBACKS_TOLD_MAX)
+        self.dead_letter_error = ""
+        self._host = host
+        self._clock = host.clock
+        self._state_epoch = -1
+        self._unwritten: list[OffsetRun] = []
+        self._unconfirmed: list[OnAcknowledged] = []
+        """The acknowledgements that wait, oldest first."""
+        self._is_writing = False
+        self._is_archiving = False
+        self._store_alarm = Alarm(host.clock)
+        self._lock_alarm = Alarm(host.clock)
+        self._lock_alarm_ms = 0.0
+        self._load()
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether nothing is lost if it is closed."""
+        return not self.is_loaded or not (self._is_writing or self._is_archiving or self._store_alarm.is_set)
+
+    def close(self, error: ApiError) -> None:
+        """Answer all requests that wait with an error."""
+        if self.error is None:
+            self.error = error
+            self._store_alarm.cancel()
+            self._lock_alarm.cancel()
+            self._host.changed(self)
+            self._refuse_unconfirmed(error)
+            self._wake()
+
+    def _wake(self) -> None:
+        for fetch in list(self.waiters):
+            fetch.wake()
+
+    # --- loading ---------------------------------------------------------------------------------
+
+    def _load(self) -> None:
+        self._host.store.read(self.key, self.leader_epoch, self._loaded)
+
+    def _loaded(self, error: Errors, state: ShareState | None) -> None:
+        if self.error is not None:
+            return
+        if error in _TRANSIENT:
+            # Fetches go on waiting. The Java client treats a coordinator's error in their responses as fatal.
+            self._store_alarm.set(RETRY_MS, self._load)
+            return
+        try:
+            if error or state is None:
+                raise _refusal(error)
+            self._state_epoch = state.state_epoch
+            is_new = state.start_offset < 0
+            self.window = DeliveryWindow(self._first_start_offset()) if is_new else DeliveryWindow(state.start_offset, state.batches)
+        except ApiError as refusal:
+            self.close(refusal)
+            return
+        if is_new:
+            # Stored before the first delivery. Otherwise the next leader would begin at its own latest offset, and skip records.
+            self._write()
+        else:
+            self._resume()
+
+    def _first_start_offset(self) -> int:
+        timestamp = {"earliest": EARLIEST, "latest": LATEST}.get(self.settings.offset_reset)
+        if timestamp is None:
+            timestamp = max(0, self._clock.wall_ms() - self.settings.reset_duration_ms)
+        try:
+            offset = find_offset(self.partition, timestamp, is_consumer=True).offset
+        except DISK_ERRORS as error:
+            raise ApiError(Errors.KAFKA_STORAGE_ERROR) from error
+        return offset if offset >= 0 else self.partition.high_watermark
+
+    def _resume(self) -> None:
+        """Go on from a state that the share coordinator has."""
+        self.is_loaded = True
+        self._archive()
+        self._wake()
+        self._host.changed(self)
+
+    # --- deliveries ------------------------------------------------------------------------------
+
+    def acquire(self, holder: LockHolder, first: int, end: int) -> list[OffsetRun]:
+        """Lock those of the offsets that are available."""
+        runs = self.window.cut(first, end, AVAILABLE)
+        for run in runs:
+            run.state, run.holder = ACQUIRED, holder
+            run.delivery_count += 1
+            run.width = run.width or run.end - run.first
+            self.counts["acquired"] += run.end - run.first
+        self._lock(runs)
+        return runs
+
+    def _lock(self, runs: Iterable[OffsetRun]) -> None:
+        ends_ms = self._clock.now_ms() + self.settings.lock_duration_ms
+        for run in runs:
+            run.lock_ends_ms = ends_ms
+        self._watch_lock(ends_ms)
+        self._host.changed(self)
+
+    def _watch_lock(self, ends_ms: float) -> None:
+        if not self._lock_alarm.is_set or ends_ms < self._lock_alarm_ms:
+            self._lock_alarm_ms = ends_ms
+            self._lock_alarm.set(ends_ms - self._clock.now_ms(), self._expire_locks)
+
+    def _expire_locks(self) -> None:
+        # A timer may fire a fraction of a millisecond early.
+        now_ms = max(self._clock.now_ms(), self._lock_alarm_ms)
+        for run in self.window.runs:
+            if run.state is ACQUIRED and run.lock_ends_ms <= now_ms:
+                self._take_back(run, "expired")
+            elif run.state is ACQUIRED:
+                self._watch_lock(run.lock_ends_ms)
+
+    def acknowledge(self, member_id: str, acknowledged: Sequence[AcknowledgedRun], on_done: OnAcknowledged) -> None:
+        """Apply all of a member's acknowledgements, which are in order, and call ``on_done`` when they are stored.
+
+        :raises ApiError: if any is refused; then none is applied.
+        """
+        self._check(member_id, acknowledged)
+        unwritten = len(self._unwritten)
+        for first, end, kind in acknowledged:
+            runs = self.window.cut(first, end, ACQUIRED)
+            if kind == AcknowledgeType.RENEW:
+                self._lock(runs)
+                continue
+            for run in runs:
+                if kind == AcknowledgeType.ACCEPT:
+                    self.counts["accepted"] += run.end - run.first
+                    self._move(run, DeliveryState.ACKNOWLEDGED)
+                elif kind == AcknowledgeType.GAP:
+                    self._move(run, DeliveryState.ARCHIVED)
+                else:
+                    self._take_back(run, "released" if kind == AcknowledgeType.RELEASE else "rejected")
+        if len(self._unwritten) > unwritten:
+            self._unconfirmed.append(on_done)
+        else:
+            on_done(None)
+
+    def _check(self, member_id: str, acknowledged: Sequence[AcknowledgedRun]) -> None:
+        """As in Kafka, offsets before the start offset are ignored: their records are done, or were deleted."""
+        window = self.window
+        for first, end, kind in acknowledged:
+            if end > window.end_offset:
+                error = Errors.INVALID_REQUEST if window.runs else Errors.INVALID_RECORD_STATE
+                raise ApiError(error, f"Offset {end - 1} was not delivered: the records in flight end before offset {window.end_offset}.")
+            if kind == AcknowledgeType.RENEW and not self.settings.may_renew:
+                raise ApiError(Errors.INVALID_RECORD_STATE, "The group has share.renew.acknowledge.enable=false.")
+            for run in window.between(first, end):
+                if run.holder.member_id != member_id:
+                    self.counts["late"] += sum(one.end - one.first for one in acknowledged if one.end <= window.end_offset)
+                    self._host.changed(self)
+                    fate = "acquired by another member" if run.state is ACQUIRED else run.state.name.lower()
+                    raise ApiError(Errors.INVALID_RECORD_STATE, f"The member does not hold offset {max(first, run.first)}: it is {fate}.")
+
+    def release(self, member_id: str) -> None:
+        """Take back all records of a member whose session has ended."""
+        for run in self.window.runs:
+            if run.holder.member_id == member_id:
+                self._take_back(run, "closed")
+
+    def _take_back(self, run: OffsetRun, cause: SetbackCause) -> None:
+        run.is_rejected = cause == "rejected"
+        run.is_exhausted = not run.is_rejected and run.delivery_count >= self.settings.delivery_limit
+        is_final = run.is_rejected or run.is_exhausted
+        self.counts["released" if cause == "closed" else cause] += run.end - run.first
+        if run.is_exhausted:
+            self.counts["exhausted"] += run.end - run.first
+        at_ms = self._clock.wall_ms()
+        self.setbacks.append(Setback(at_ms, run.first, run.end - 1, cause, run.delivery_count, run.holder.client_id, is_final))
+        if is_final:
+            self._move(run, DeliveryState.ARCHIVING if self.settings.dead_letter_topic else DeliveryState.ARCHIVED)
+        else:
+            self._move(run, AVAILABLE)
+
+    def skip(self, first: int, end: int) -> None:
+        """Archive available offsets that have nothing to deliver: their records were aborted, or removed by compaction."""
+        for run in self.window.cut(first, end, AVAILABLE):
+            self._move(run, DeliveryState.ARCHIVED)
+        self.window.may_have_available = True
+
+    def follow_log_start(self) -> None:
+        """Give up the offsets that retention or DeleteRecords has removed from the log."""
+        if (log_start_offset := self.partition.log.log_start_offset) > self.window.start_offset:
+            self.window.advance(log_start_offset)
+            self._write_soon()
+
+    # --- the share coordinator -------------------------------------------------------------------
+
+    def _move(self, run: OffsetRun, state: DeliveryState) -> None:
+        run.state, run.holder, run.is_pending = state, NO_HOLDER, True
+        self._unwritten.append(run)
+        self._write_soon()
+
+    def _write_soon(self) -> None:
+        """Not at once: the caller may change further runs, or be in the middle of an append."""
+        if not self._is_writing and not self._store_alarm.is_set:
+            self._store_alarm.set(0, self._write)
+        self._host.changed(self)
+
+    def _write(self) -> None:
+        runs, self._unwritten = sorted(self._unwritten, key=lambda run: run.first), []
+        start_offset = self.window.first_unfinished()
+        state = ShareState(
+            state_epoch=self._state_epoch,
+            start_offset=start_offset,
+            batches=tuple(
+                StateBatch(first_offset=run.first, last_offset=run.end - 1, delivery_state=run.state, delivery_count=run.delivery_count)
+                for run in runs
+                if run.end > start_offset
+            ),
+            delivery_complete_count=sum(run.end - run.first for run in self.window.runs if run.state in DONE and run.end > start_offset),
+        )
+        self._is_writing = True
+        self._host.store.write(self.key, state, self.leader_epoch, partial(self._written, runs, start_offset, len(self._unconfirmed)))
+
+    def _written(self, runs: list[OffsetRun], start_offset: int, acknowledgements: int, error: Errors) -> None:
+        self._is_writing = False
+        if self.error is not None:
+            return
+        if error in _TRANSIENT:
+            # The write may have been applied, so it cannot be taken back. The members learn that it is not confirmed.
+            self._unwritten += runs
+            self._store_alarm.set(RETRY_MS, self._write)
+            self._refuse_unconfirmed(_refusal(error))
+        elif error:
+            self.close(_refusal(error))
+        else:
+            for run in runs:
+                run.is_pending = False
+                self.window.may_have_available |= run.state is AVAILABLE
+            self.window.advance(start_offset)
+            if self._unwritten or self.window.start_offset > start_offset:
+                self._write_soon()
+            self._host.on_settled(self.key.group_id, self.partition, runs)
+            # The fetches that have waited come first. Otherwise a member that acknowledges would take all the room that it frees.
+            confirmed, self._unconfirmed = self._unconfirmed[:acknowledgements], self._unconfirmed[acknowledgements:]
+            self._resume()
+            for on_done in confirmed:
+                on_done(None)
+
+    def _refuse_unconfirmed(self, error: ApiError) -> None:
+        waiting, self._unconfirmed = self._unconfirmed, []
+        for on_done in waiting:
+            on_done(error)
+
+    # --- dead letters ----------------------------------------------------------------------------
+
+    def _archive(self) -> None:
+        if not self._is_archiving:
+            runs = [run for run in self.window.runs if run.state is DeliveryState.ARCHIVING and not run.is_pending]
+            if runs:
+                self._is_archiving = True
+                self._host.dead_letters.write(self, runs, partial(self._archived, runs))
+
+    def _archived(self, runs: list[OffsetRun], written: int, failure: str) -> None:
+        """As in Kafka, a record is archived even without its dead letter: it would hold up the whole partition."""
+        self._is_archiving = False
+        if failure and failure != self.dead_letter_error:
+            where = self.partition.topic_partition
+            log.warning("share group %s archives records of %s without dead letters: %s", self.key.group_id, where, failure)
+        self.dead_letter_error = failure
+        self.counts["dead_lettered"] += written
+        for run in runs:
+            self._move(run, DeliveryState.ARCHIVED)
+
+
+def _refusal(error: Errors) -> ApiError:
+    return ApiError(_FOR_CLIENTS.get(error, Errors.UNKNOWN_SERVER_ERROR), f"The share coordinator has answered {error.name}.")

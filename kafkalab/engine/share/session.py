@@ -1,0 +1,63 @@
+"""A share session: the partitions that one member fetches from one broker, and the order of its requests."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Final
+
+from kafkalab.engine.common.errors import ApiError, Errors
+from kafkalab.engine.replica.fetch_item import FetchItem
+
+if TYPE_CHECKING:
+    from kafkalab.engine.replica.delayed_fetch import FetchOperation
+    from kafkalab.engine.share.window import LockHolder
+
+OPENING_EPOCH: Final = 0
+CLOSING_EPOCH: Final = -1
+_EPOCH_MAX: Final = 2**31 - 1
+
+SessionKey = tuple[uuid.UUID | None, int]
+"""Topic id and partition."""
+
+
+class ShareSession:
+    """It lasts until the member closes it or opens another, or its connection ends."""
+
+    def __init__(self, group_id: str, holder: LockHolder) -> None:
+        self.group_id = group_id
+        self.holder = holder
+        self.epoch = 1
+        """Of the next request."""
+        self.items: dict[SessionKey, FetchItem] = {}
+        """Those that have gone longest without records come first."""
+        self.waiters: dict[FetchOperation, None] = {}
+        self.is_closed = False
+        self.on_closed: Callable[[], object] = tuple
+
+    def go_on(self, epoch: int) -> None:
+        """Take a further request.
+
+        :raises ApiError: if it is not the next one.
+        """
+        if epoch == self.epoch:
+            self.epoch = epoch % _EPOCH_MAX + 1
+        elif epoch != CLOSING_EPOCH:
+            raise ApiError(Errors.INVALID_SHARE_SESSION_EPOCH, f"The share session expects epoch {self.epoch}, not {epoch}.")
+
+    def add(self, key: SessionKey) -> None:
+        if key not in self.items:
+            self.items[key] = FetchItem(("", key[1]), key[0], 0, 0)
+
+    def served(self, item: FetchItem, offset: int) -> None:
+        """Give the other partitions the next turn."""
+        item.fetch_offset = offset
+        if self.items.pop((item.topic_id, item.key[1]), None) is not None:
+            self.items[item.topic_id, item.key[1]] = item
+
+    def close(self) -> None:
+        """A fetch that waits is answered without records."""
+        self.is_closed = True
+        self.on_closed()
+        for fetch in list(self.waiters):
+            fetch.complete()

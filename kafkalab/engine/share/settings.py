@@ -1,0 +1,46 @@
+"""The settings of a share group that the leaders of its partitions apply."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Final, NamedTuple
+
+from kafkalab.engine.common.config import BrokerConfig
+from kafkalab.engine.common.config.group_config import group_config_values
+from kafkalab.engine.metadata.image import CONFIG_GROUP, MetadataImage
+
+DEAD_LETTERS_FROM: Final = 2
+"""The level of ``share.version`` (KIP-1191)."""
+_UNITS_MS: Final = {"D": 86_400_000, "H": 3_600_000, "M": 60_000, "S": 1_000}
+
+
+class DeliverySettings(NamedTuple):
+    lock_duration_ms: int = 30_000
+    delivery_limit: int = 5
+    locks_max: int = 2_000  # the most offsets from the start offset to the end offset
+    offset_reset: str = "latest"
+    reads_committed: bool = False
+    may_renew: bool = True
+    dead_letter_topic: str = ""  # empty if the group has none
+    copies_records: bool = False  # whether dead letters have the key and the value
+
+    @property
+    def reset_duration_ms(self) -> int:
+        """The duration in ``by_duration:PnDTnHnMn.nS``, which was validated when it was set."""
+        parts = re.findall(r"([\d.]+)([DHMS])", self.offset_reset.upper().replace(",", "."))
+        return int(sum(float(number) * _UNITS_MS[unit] for number, unit in parts))
+
+
+def delivery_settings(config: BrokerConfig, image: MetadataImage, group_id: str) -> DeliverySettings:
+    values: dict[str, Any] = group_config_values(config, image.config(CONFIG_GROUP, group_id))
+    has_dead_letters = image.features.get("share.version", 0) >= DEAD_LETTERS_FROM
+    return DeliverySettings(
+        lock_duration_ms=values["share.record.lock.duration.ms"],
+        delivery_limit=values["share.delivery.count.limit"],
+        locks_max=values["share.partition.max.record.locks"],
+        offset_reset=values["share.auto.offset.reset"],
+        reads_committed=values["share.isolation.level"] == "read_committed",
+        may_renew=values["share.renew.acknowledge.enable"],
+        dead_letter_topic=values["errors.deadletterqueue.topic.name"] if has_dead_letters else "",
+        copies_records=values["errors.deadletterqueue.copy.record.enable"],
+    )

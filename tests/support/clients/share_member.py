@@ -1,0 +1,76 @@
+"""A member of a share group that sends exactly the ShareFetch and ShareAcknowledge requests that a test asks for."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
+
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
+from tests.support.waiting import WAIT_S, wait_for
+
+Ask = Callable[[ApiKey, int, Mapping[str, Any]], Any]
+Batch = tuple[int, ...]
+"""First offset, last offset, and then the acknowledge types."""
+
+
+class ShareMember:
+    """It keeps the epoch of its session. Acknowledgements are for the partition ``index``."""
+
+    def __init__(self, ask: Ask, topic_id: uuid.UUID, member_id: str, *, group_id: str = "g", partitions: Sequence[int] = (0,)) -> None:
+        self.ask = ask
+        self.topic_id = topic_id
+        self.member_id = member_id
+        self.group_id = group_id
+        self.partitions = partitions
+        self.epoch = 0
+
+    def send(self, api_key: ApiKey, batches: Mapping[int, Sequence[Batch]], **fields: Any) -> Any:
+        partitions = [
+            {
+                "partition_index": index,
+                "acknowledgement_batches": [{"first_offset": one[0], "last_offset": one[1], "acknowledge_types": one[2:]} for one in some],
+            }
+            for index, some in batches.items()
+        ]
+        body = {"group_id": self.group_id, "member_id": self.member_id, "share_session_epoch": self.epoch}
+        self.epoch += "share_session_epoch" not in fields
+        return self.ask(api_key, 2, {**body, "topics": [{"topic_id": self.topic_id, "partitions": partitions}], **fields})
+
+    def fetch(self, *batches: Batch, index: int = 0, **fields: Any) -> Any:
+        limits = {"max_wait": 100, "min_bytes": 1, "max_bytes": 1 << 20, "max_records": 500, "batch_size": 500}
+        return self.send(ApiKey.SHARE_FETCH, {**dict.fromkeys(self.partitions, ()), index: batches}, **(limits | fields))
+
+    def take(self, *batches: Batch, **fields: Any) -> list[tuple[int, int, int]]:
+        """Fetch, without any error; returns what was acquired."""
+        response = self.fetch(*batches, **fields)
+        assert not response.error_code and not any(row.error_code or row.acknowledge_error_code for row in rows(response).values())
+        return acquired(response)
+
+    def acknowledge(self, *batches: Batch, index: int = 0, **fields: Any) -> Errors:
+        response = self.send(ApiKey.SHARE_ACKNOWLEDGE, {index: batches}, **fields)
+        return Errors(response.error_code or rows(response)[index].error_code)
+
+
+def rows(response: Any) -> dict[int, Any]:
+    return {row.partition_index: row for topic in response.responses for row in topic.partitions}
+
+
+def acquired(response: Any) -> list[tuple[int, int, int]]:
+    """First offset, last offset and delivery count of each range."""
+    return [(one.first_offset, one.last_offset, one.delivery_count) for row in rows(response).values() for one in row.acquired_records]
+
+
+def configure_group(admin: AdminClient, group_id: str, settings: Mapping[str, str]) -> None:
+    entries = [ConfigEntry(name, value, incremental_operation=AlterConfigOpType.SET) for name, value in settings.items()]
+    resource = ConfigResource("group", group_id, incremental_configs=entries)
+    admin.incremental_alter_configs([resource])[resource].result(WAIT_S)
+
+    def is_applied() -> bool:
+        described = admin.describe_configs([resource])[resource].result(WAIT_S)
+        return all(described[name].value == value for name, value in settings.items())
+
+    wait_for(is_applied, "the group's settings")
