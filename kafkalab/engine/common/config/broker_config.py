@@ -346,6 +346,9 @@ _CHECKS: Final[tuple[_Check, ...]] = (
     _check_group_bounds("consumer"),
     _check_group_bounds("share"),
     _check_group_bounds("streams"),
+    _at_most("group.streams.num.standby.replicas", "group.streams.max.standby.replicas"),
+    _at_most("group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas"),
+    _at_most("group.streams.min.task.offset.interval.ms", "group.streams.task.offset.interval.ms"),
 )
 
 assert all(BROKER_CONFIGS[s.broker_name].type is not ConfigType.PASSWORD for many in TOPIC_SYNONYMS.values() for s in many)

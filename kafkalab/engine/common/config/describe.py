@@ -143,6 +143,10 @@ def group_config_view(broker_config: BrokerConfig, group_overrides: Mapping[str,
         definition = GROUP_CONFIGS[name]
         text = to_text(values[name])
         broker_name = GROUP_SYNONYMS.get(name)
+        if definition.is_internal and name not in group_overrides and not broker_config.is_overridden(broker_name or ""):
+            continue
+        if name == "streams.assignor.name":
+            broker_name = "group.streams.assignors"
         if broker_name is not None:
             synonyms = _broker_synonyms(broker_name, broker_config, is_sensitive=False)
         else:

@@ -15,6 +15,7 @@ from kafkalab.engine.common.config.definition import (
     ConfigError,
     ConfigType,
     ConfigValue,
+    ListOf,
     OneOf,
     Range,
     UpdateMode,
@@ -25,6 +26,8 @@ from kafkalab.engine.common.config.definition import (
 from kafkalab.engine.common.errors import ApiError, Errors
 
 DEAD_LETTER_TOPIC: Final = "errors.deadletterqueue.topic.name"
+TASK_ASSIGNOR: Final = "sticky"
+"""The only one of streams groups."""
 # An ISO 8601 duration of days and smaller units with at least one part, as Java's Duration parses it.
 _DURATION: Final = re.compile(
     r"\+?P(?=.)(?:[+]?\d{1,18}D)?(?:T(?=.)(?:[+]?\d{1,18}H)?(?:[+]?\d{1,18}M)?(?:[+]?\d{1,18}(?:[.,]\d{0,9})?S)?)?\Z",
@@ -59,7 +62,9 @@ def _g(
     broker_name = f"group.{name}"
     if broker_name in BROKER_CONFIGS:
         synonym = BROKER_CONFIGS[broker_name]
-        default, doc, kind = synonym.default, synonym.doc, synonym.type
+        return ConfigDefinition(
+            name, synonym.type, synonym.default, valid, synonym.doc, UpdateMode.CLUSTER_WIDE, is_internal=synonym.is_internal
+        )
     return ConfigDefinition(name, kind, default, valid, doc, UpdateMode.CLUSTER_WIDE)
 
 
@@ -109,6 +114,11 @@ GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
             _g("streams.num.standby.replicas", valid=Range(0)),
             _g("streams.initial.rebalance.delay.ms", valid=Range(0)),
             _g("streams.assignment.interval.ms", valid=Range(0)),
+            _g("streams.assignor.name", TASK_ASSIGNOR, None, "The task assignor of a streams group.", ConfigType.STRING),
+            _g("streams.rack.aware.assignment.tags", valid=ListOf()),
+            _g("streams.task.offset.interval.ms", valid=Range(1)),
+            _g("streams.num.warmup.replicas", valid=Range(0)),
+            _g("streams.acceptable.recovery.lag", valid=Range(0)),
         )
     )
 )
@@ -137,6 +147,8 @@ _BOUNDS: Final = (
     ("streams.heartbeat.interval.ms", "group.streams.min.heartbeat.interval.ms", "group.streams.max.heartbeat.interval.ms"),
     ("streams.session.timeout.ms", "group.streams.min.session.timeout.ms", "group.streams.max.session.timeout.ms"),
     ("streams.num.standby.replicas", None, "group.streams.max.standby.replicas"),
+    ("streams.num.warmup.replicas", None, "group.streams.max.warmup.replicas"),
+    ("streams.task.offset.interval.ms", "group.streams.min.task.offset.interval.ms", None),
     ("streams.assignment.interval.ms", "group.streams.min.assignment.interval.ms", "group.streams.max.assignment.interval.ms"),
 )
 # Assignment intervals are checked only when the group overrides them.
@@ -179,6 +191,9 @@ def validate_group_configs(configs: Mapping[str, str], broker_config: BrokerConf
         raise ApiError(Errors.INVALID_CONFIG, error.message) from None
     if str(values[DEAD_LETTER_TOPIC]).startswith("__"):
         raise ApiError(Errors.INVALID_CONFIG, f"{DEAD_LETTER_TOPIC}: DLQ topic name must not start with '__'")
+    if (assignor := values["streams.assignor.name"]) != TASK_ASSIGNOR:
+        message = f"streams.assignor.name '{assignor}' is not a registered task assignor. Registered assignors are: [{TASK_ASSIGNOR}]."
+        raise ApiError(Errors.INVALID_CONFIG, message)
     for name, low, high in _BOUNDS:
         value = values[name]
         assert isinstance(value, int), "a setting with bounds is an integer"
@@ -186,7 +201,7 @@ def validate_group_configs(configs: Mapping[str, str], broker_config: BrokerConf
             continue
         if low is not None and value < broker_config.get_int(low):
             raise ApiError(Errors.INVALID_CONFIG, f"{name} must be greater than or equal to {low}")
-        if value > broker_config.get_int(high):
+        if high is not None and value > broker_config.get_int(high):
             raise ApiError(Errors.INVALID_CONFIG, f"{name} must be less than or equal to {high}")
     for session, heartbeat in _SESSION_ABOVE_HEARTBEAT:
         timeout, interval = values[session], values[heartbeat]

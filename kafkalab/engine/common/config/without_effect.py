@@ -13,7 +13,7 @@ from typing import Final
 from kafkalab.engine.common.config.broker_config import definition_of, find_definition
 from kafkalab.engine.common.config.broker_definitions import ACL_AUTHORIZER, RACK_AWARE_SELECTOR, STANDARD_AUTHORIZER
 from kafkalab.engine.common.config.definition import ConfigError
-from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES, GROUP_CONFIGS
+from kafkalab.engine.common.config.group_config import ASSIGNOR_NAMES
 
 FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
@@ -50,6 +50,10 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "group.share.dlq.manager.class.name",
         "group.share.initialize.retry.interval.ms",
         "group.share.persister.class.name",
+        "group.streams.assignors",
+        "group.streams.max.warmup.replicas",
+        "group.streams.num.warmup.replicas",
+        "group.streams.topology.description.plugin.class",
         "inter.broker.protocol.version",
         "internal.metadata.delete.delay.millis",
         "internal.metadata.max.batch.size.in.bytes",
@@ -104,9 +108,7 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "remote.storage.enable",
     }
 )
-GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
-    name for name in GROUP_CONFIGS if not name.startswith(("consumer.", "streams.", "share.", "errors."))
-)
+GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset({"streams.assignor.name", "streams.num.warmup.replicas"})
 
 _OF_ONE_LISTENER: Final = frozenset(
     {

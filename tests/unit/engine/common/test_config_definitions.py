@@ -71,7 +71,8 @@ def test_a_broker_describes_itself_as_apache_kafka_does() -> None:
     ours = told(broker_config_view(BrokerConfig(STARTED_WITH).with_dynamic(DYNAMIC_DEFAULT, {})))
     theirs = golden("configs-broker.txt")
     # The paths were removed from Kafka's output.
-    assert set(ours) - set(theirs) == {"log.dir", "log.dirs", *(name for name in ours if "deadletterqueue" in name)}
+    newer = ("errors.deadletterqueue.", "group.streams.assignors", "group.streams.rack.", "group.streams.topology.")
+    assert set(ours) - set(theirs) == {"log.dir", "log.dirs", *(name for name in ours if name.startswith(newer))}
     assert {name: ours[name] for name in theirs} == theirs
 
 

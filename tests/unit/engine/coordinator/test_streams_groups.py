@@ -302,6 +302,26 @@ def test_settings_of_the_group_and_of_the_broker() -> None:
     assert (first.beat().heartbeat_interval, len(first.assigned.standby | second.assigned.standby)) == (6_000, 4)
 
 
+def test_the_settings_of_kafka_4_4() -> None:
+    lab = ready_lab()
+    (one,) = joined(lab, "a", client_tags=[{"key": "zone", "value": "1"}])
+    assert (one.beat().task_offset_interval, one.beat().acceptable_recovery_lag) == (60_000, 10_000)
+    lab.configure_group("g", {"streams.task.offset.interval.ms": "20000", "streams.rack.aware.assignment.tags": "zone, row"})
+    ((code, detail),) = statuses(one.beat())[-1:]
+    assert (code, "[row]" in detail, one.beat().task_offset_interval) == (6, True, 20_000)
+    one.version = 0
+    assert statuses(one.beat()) == []
+
+
+def test_restarted_instances_get_the_tasks_whose_stores_they_have() -> None:
+    lab = ready_lab(group_streams_initial_rebalance_delay_ms="3000")
+    threads = {partition: thread(lab, name) for partition, name in zip((2, 0, 3, 1), "abcd", strict=True)}
+    for partition, one in threads.items():
+        one.join(task_offsets=[{"subtopology_id": "1", "partition": partition, "offset": 7}])
+    settle(lab, *threads.values())
+    assert all(("1", partition) in one.assigned.active for partition, one in threads.items())
+
+
 def test_an_older_folder_says_how_to_enable_the_protocol() -> None:
     lab = Lab()
     del lab.image.features["streams.version"]

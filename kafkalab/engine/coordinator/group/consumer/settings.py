@@ -72,6 +72,19 @@ class GroupSetting(Enum):
         "",
         "group.streams.max.standby.replicas",
     )
+    STREAMS_TASK_OFFSET_INTERVAL = (
+        "streams.task.offset.interval.ms",
+        "group.streams.task.offset.interval.ms",
+        "group.streams.min.task.offset.interval.ms",
+        "",
+    )
+    STREAMS_RECOVERY_LAG = ("streams.acceptable.recovery.lag", "group.streams.acceptable.recovery.lag", "", "")
+    STREAMS_TAGS = ("streams.rack.aware.assignment.tags", "group.streams.rack.aware.assignment.tags", "", "")
+
+    def list_for(self, group_id: str, config: BrokerConfig, image: MetadataImage) -> tuple[str, ...]:
+        """The value of a setting that is a list."""
+        own = image.config(CONFIG_GROUP, group_id).get(self.value[0])
+        return config.get_list(self.value[1]) if own is None else tuple(filter(None, map(str.strip, own.split(","))))
 
     def value_for(self, group_id: str, config: BrokerConfig, image: MetadataImage) -> int:
         """The value for a group, within the bounds that the broker has now."""

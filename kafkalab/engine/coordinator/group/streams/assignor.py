@@ -1,7 +1,7 @@
 """The sticky task assignor.
 
 Members get equal numbers of active tasks, give or take one. Within that, a task stays where it was, or goes to a member that
-has its state as a standby. No process holds a task twice, because its threads share one state directory.
+has its state, as a standby or on its disk. No process holds a task twice, because its threads share one state directory.
 """
 
 from __future__ import annotations
@@ -29,6 +29,8 @@ class TaskCandidate(NamedTuple):
     process_id: str
     previous: TaskRoles
     """Its part of the previous target assignment."""
+    on_disk: Collection[Task] = ()
+    """The tasks for which it has reported offsets. So a restarted instance gets back the stores that it has."""
 
 
 class _Placement:
@@ -90,11 +92,15 @@ def assign(
         for holders, held in ((was_active, members[member_id].previous.active), (was_standby, members[member_id].previous.standby)):
             for task in held:
                 holders.setdefault(task, []).append(member_id)
+    with_copy = {task: list(holders) for task, holders in was_standby.items()}
+    for member_id in placement.process_of:
+        for task in members[member_id].on_disk:
+            with_copy.setdefault(task, []).append(member_id)
     # By partition first, so that a member that has too many tasks keeps some of each subtopology.
     tasks = sorted(((name, one) for name, count in task_counts.items() for one in range(count)), key=lambda task: task[::-1])
 
     share, spare = divmod(len(tasks), len(members))
-    for holders in (was_active, was_standby):
+    for holders in (was_active, was_standby, with_copy):
         for task in tasks:
             holder = min(holders.get(task, ()), key=placement.load.__getitem__, default=None)
             if holder is not None and task not in placement.processes_with and placement.load[holder] < share + bool(spare):
@@ -107,7 +113,7 @@ def assign(
     share = -(-(len(tasks) + len(with_state) * (copies - 1)) // len(members))
     for task in with_state:
         processes = placement.processes_with[task]
-        for member_id in (*was_active.get(task, ()), *was_standby.get(task, ())):
+        for member_id in (*was_active.get(task, ()), *with_copy.get(task, ())):
             if len(processes) < copies and placement.process_of[member_id] not in processes and placement.load[member_id] < share:
                 placement.give(member_id, task)
     placement.give_to_least_loaded([task for task in sorted(with_state) for _ in range(copies - len(placement.processes_with[task]))])

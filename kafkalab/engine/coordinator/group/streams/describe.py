@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
+from kafkalab.engine.common.config.group_config import TASK_ASSIGNOR
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.coordinator.group.streams.assignor import Task, TaskRoles
 from kafkalab.engine.coordinator.group.streams.description import description_body
-from kafkalab.engine.coordinator.group.streams.group import ASSIGNOR, StreamsGroup
+from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
 from kafkalab.engine.coordinator.group.streams.member import StreamsMember, by_subtopology
 from kafkalab.engine.coordinator.group.streams.topology import sources_of
 from kafkalab.engine.metadata.image import MetadataImage
@@ -67,7 +68,7 @@ def describe(group: StreamsGroup, *, with_description: bool) -> StreamsGroupDesc
         "group_state": str(group.state),
         "group_epoch": group.epoch,
         "assignment_epoch": group.assignment_epoch,
-        "assignor_name": ASSIGNOR,
+        "assignor_name": TASK_ASSIGNOR,
         "topology": {
             "epoch": 0 if group.topology is None else group.topology.epoch,
             "subtopologies": [

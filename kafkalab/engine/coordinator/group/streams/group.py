@@ -29,7 +29,6 @@ from kafkalab.engine.protocol.offsets_topic import (
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 from kafkalab.engine.telemetry.streams import ProcessorFacts
 
-ASSIGNOR: Final = "sticky"
 StreamsGroupKey = (
     StreamsGroupMetadataKey
     | StreamsGroupTopologyKey

@@ -49,8 +49,8 @@ if TYPE_CHECKING:
         StreamsGroupTopologyDescriptionUpdateRequest,
     )
 
-ACCEPTABLE_RECOVERY_LAG: Final = 10_000
-"""In records; the default of Kafka 4.4. It concerns warm-up tasks, which neither Kafka nor this coordinator assigns."""
+TAGS_STATUS_FROM: Final = 1
+"""Clients with an older version of the heartbeat fail on a status that they do not know."""
 UNCHANGED: Final[StreamsGroupHeartbeatResponse.Body] = {
     "active_tasks": None,
     "standby_tasks": None,
@@ -122,6 +122,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             group.description, group.wants_description = None, True
             if delay_ms := self._setting(group.group_id, GroupSetting.STREAMS_INITIAL_DELAY):
                 self._timers.schedule(("initial delay", group.group_id), delay_ms, lambda: self._end_initial_delay(group))
+        self._note_reports(group, request, configured, create_topics)
         delay = self._update_target(change)
         member = group.members[member_id]
         after = member.reconciled(
@@ -134,9 +135,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             change.put(StreamsGroupCurrentMemberAssignmentKey(group.group_id, member_id), after.assignment_record())
             self._watch_revocation(group, after)
         self.await_heartbeat(group, after)
-        self._note_reports(group, request, configured, create_topics)
 
-        body = self._response(group, after, request, delay)
+        body = self._response(group, after, request, caller.version, delay)
         # The member may have missed the response with its tasks.
         if is_joining or after.assigned != before.assigned or reported not in (None, after.assigned):
             body |= task_lists(after.assigned)
@@ -147,7 +147,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         return body, translatable("the topology's topics or the group's settings changed")
 
     def _response(
-        self, group: StreamsGroup, member: StreamsMember, request: StreamsGroupHeartbeatRequest, delay: str
+        self, group: StreamsGroup, member: StreamsMember, request: StreamsGroupHeartbeatRequest, version: int, delay: str
     ) -> StreamsGroupHeartbeatResponse.Body:
         assert group.topology is not None, "it has been configured"
         statuses = []
@@ -157,22 +157,32 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             statuses.append(StreamsStatus(StreamsStatusCode.STALE_TOPOLOGY, detail))
         if delay:
             statuses.append(StreamsStatus(StreamsStatusCode.ASSIGNMENT_DELAYED, f"Assignment delayed due to the configured {delay}."))
-        interval_ms = self._setting(group.group_id, GroupSetting.STREAMS_HEARTBEAT_INTERVAL)
+        statuses += group.statuses
+        keys = {tag.key for tag in member.tags}
+        if version >= TAGS_STATUS_FROM and (missing := [key for key in self._tags(group) if key not in keys]):
+            detail = (
+                f"Missing required client tags for rack-aware standby assignment: [{', '.join(missing)}]. "
+                "Configure them via 'client.tag.<tagKey>' in your Streams config."
+            )
+            statuses.append(StreamsStatus(StreamsStatusCode.MISSING_CLIENT_TAGS, detail))
         knows_endpoints = request.endpoint_information_epoch == group.endpoints_epoch
         return {
             "error_code": Errors.NONE,
             "member_id": member.member_id,
             "member_epoch": member.epoch,
-            "heartbeat_interval": interval_ms,
-            # Kafka asks once a minute, which is too seldom to show a store being restored.
-            "task_offset_interval": interval_ms,
-            "acceptable_recovery_lag": ACCEPTABLE_RECOVERY_LAG,
-            "status": [{"status_code": code, "status_detail": detail} for code, detail in (*statuses, *group.statuses)],
+            "heartbeat_interval": self._setting(group.group_id, GroupSetting.STREAMS_HEARTBEAT_INTERVAL),
+            "task_offset_interval": self._setting(group.group_id, GroupSetting.STREAMS_TASK_OFFSET_INTERVAL),
+            "acceptable_recovery_lag": self._setting(group.group_id, GroupSetting.STREAMS_RECOVERY_LAG),
+            "status": [{"status_code": code, "status_detail": detail} for code, detail in statuses],
             # A new instance may have other processors between the same topics.
             "topology_description_required": not is_stale and (group.wants_description or request.member_epoch == 0),
             "endpoint_information_epoch": group.endpoints_epoch,
             "partitions_by_user_endpoint": None if knows_endpoints else partitions_by_endpoint(group, self._topics.image),
         }
+
+    def _tags(self, group: StreamsGroup) -> tuple[str, ...]:
+        """The client tags that members should have. As in Kafka 4.4, the assignor does not look at them yet."""
+        return GroupSetting.STREAMS_TAGS.list_for(group.group_id, self._config, self._topics.image)
 
     def _note_reports(
         self, group: StreamsGroup, request: StreamsGroupHeartbeatRequest, configured: ConfiguredTopology, create_topics: CreateTopics
@@ -224,11 +234,12 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
                 self.telemetry.touch(group)
             group.is_metadata_current = True
         standbys = str(self._setting(group.group_id, GroupSetting.STREAMS_STANDBY_REPLICAS))
+        configs = {"num.standby.replicas": standbys, "rack.aware.assignment.tags": ",".join(self._tags(group))}
         metadata = replace(
             group.metadata,
             metadata_hash=group.configured_hash,
             validated_topology_epoch=group.topology.epoch if group.configured.problem is None else -1,
-            last_assignment_configs=(KeyValue(key="num.standby.replicas", value=standbys),),
+            last_assignment_configs=tuple(KeyValue(key=key, value=value) for key, value in configs.items() if value),
         )
         if needs_assignment or metadata != group.metadata:
             change.put(StreamsGroupMetadataKey(group.group_id), replace(metadata, epoch=group.epoch + 1))
@@ -246,7 +257,10 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         targets = dict.fromkeys(group.members, NO_TASKS)
         if configured.problem is None:
             targets = assign(
-                {member_id: TaskCandidate(member.process_id, group.target_of(member_id)) for member_id, member in group.members.items()},
+                {
+                    member_id: TaskCandidate(member.process_id, group.target_of(member_id), group.offsets.get(member_id, {}))
+                    for member_id, member in group.members.items()
+                },
                 configured.task_counts,
                 {name for name, part in group.subtopologies.items() if part.state_changelog_topics},
                 standby_replicas=self._setting(group.group_id, GroupSetting.STREAMS_STANDBY_REPLICAS),

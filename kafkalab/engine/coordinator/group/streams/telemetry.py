@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from kafkalab.engine.common.config.group_config import TASK_ASSIGNOR
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry, Places
 from kafkalab.engine.coordinator.group.streams.assignor import Task
 from kafkalab.engine.coordinator.group.streams.describe import partitions_of
-from kafkalab.engine.coordinator.group.streams.group import ASSIGNOR, StreamsGroup
+from kafkalab.engine.coordinator.group.streams.group import StreamsGroup
 from kafkalab.engine.coordinator.group.streams.member import StreamsMember
 from kafkalab.engine.coordinator.group.streams.topology import copartitioned
 from kafkalab.engine.protocol.offsets_topic import Subtopology
@@ -26,7 +27,7 @@ class StreamsGroupTelemetry(EpochGroupTelemetry[StreamsGroup, StreamsMember]):
         return tuple(sorted((topic, one) for topic, numbers in partitions_of(group, tasks, self._topics.image) for one in numbers))
 
     def _assignor(self, group: StreamsGroup) -> str:
-        return ASSIGNOR
+        return TASK_ASSIGNOR
 
     def _streams(self, group: StreamsGroup) -> StreamsFacts:
         counts = {} if group.configured is None else group.configured.task_counts
