@@ -55,38 +55,6 @@
       <source>{name} has not stopped yet, so its offsets were not reset. Try again.</source>
       <translation>{name}이(가) 아직 중지되지 않아 오프셋을 재설정하지 않았습니다. 다시 시도하세요.</translation>
     </message>
-    <message>
-      <source>The workers are still rebalancing. Try again when their group is stable.</source>
-      <translation>워커들이 아직 리밸런스 중입니다. 그룹이 안정되면 다시 시도하세요.</translation>
-    </message>
-    <message>
-      <source>{url} does not answer as a Connect worker does.</source>
-      <translation>{url}의 응답은 커넥트 워커의 응답이 아닙니다.</translation>
-    </message>
-    <message>
-      <source>{url} is not the address of a worker.</source>
-      <translation>{url}은(는) 워커의 주소가 아닙니다.</translation>
-    </message>
-    <message>
-      <source>{url} cannot be reached ({reason}). Check the worker's listeners and rest.advertised settings.</source>
-      <translation>{url}에 연결할 수 없습니다({reason}). 워커의 listeners와 rest.advertised 설정을 확인하세요.</translation>
-    </message>
-    <message>
-      <source>{url} did not answer. Look at the worker's log.</source>
-      <translation>{url}이(가) 응답하지 않았습니다. 워커의 로그를 확인하세요.</translation>
-    </message>
-    <message>
-      <source>The answer of {url} is too large.</source>
-      <translation>{url}의 응답이 너무 큽니다.</translation>
-    </message>
-    <message>
-      <source>{url} asks for a login, which KafkaLab cannot give.</source>
-      <translation>{url}이(가) 로그인을 요구하지만 KafkaLab은 로그인할 수 없습니다.</translation>
-    </message>
-    <message>
-      <source>{url} answered with HTTP status {status}.</source>
-      <translation>{url}이(가) HTTP 상태 {status}(으)로 응답했습니다.</translation>
-    </message>
   </context>
   <context>
     <name>kafkalab/connect/watcher.py</name>

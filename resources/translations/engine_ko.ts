@@ -1903,12 +1903,36 @@
   <context>
     <name>kafkalab/engine/cluster/java/rest.py</name>
     <message>
-      <source>The worker has refused the connector {name}: {reason}</source>
-      <translation>워커가 커넥터 {name}을(를) 거부했습니다: {reason}</translation>
+      <source>The workers are still rebalancing. Try again when their group is stable.</source>
+      <translation>워커들이 아직 리밸런스 중입니다. 그룹이 안정되면 다시 시도하세요.</translation>
     </message>
     <message>
-      <source>The worker at {url} does not answer: {reason}</source>
-      <translation>{url}의 워커가 응답하지 않습니다: {reason}</translation>
+      <source>{url} does not answer as a Connect worker does.</source>
+      <translation>{url}의 응답은 커넥트 워커의 응답이 아닙니다.</translation>
+    </message>
+    <message>
+      <source>{url} is not the address of a worker.</source>
+      <translation>{url}은(는) 워커의 주소가 아닙니다.</translation>
+    </message>
+    <message>
+      <source>{url} cannot be reached ({reason}). Check the worker's listeners and rest.advertised settings.</source>
+      <translation>{url}에 연결할 수 없습니다({reason}). 워커의 listeners와 rest.advertised 설정을 확인하세요.</translation>
+    </message>
+    <message>
+      <source>{url} did not answer. Look at the worker's log.</source>
+      <translation>{url}이(가) 응답하지 않았습니다. 워커의 로그를 확인하세요.</translation>
+    </message>
+    <message>
+      <source>The answer of {url} is too large.</source>
+      <translation>{url}의 응답이 너무 큽니다.</translation>
+    </message>
+    <message>
+      <source>{url} asks for a login, which KafkaLab cannot give.</source>
+      <translation>{url}이(가) 로그인을 요구하지만 KafkaLab은 로그인할 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>{url} answered with HTTP status {status}.</source>
+      <translation>{url}이(가) HTTP 상태 {status}(으)로 응답했습니다.</translation>
     </message>
   </context>
   <context>
@@ -1984,8 +2008,8 @@
       <translation>실행 중인 Connect 워커가 없습니다. 먼저 하나를 시작하세요.</translation>
     </message>
     <message>
-      <source>After {seconds:g} s the workers are still rebalancing. Try again.</source>
-      <translation>{seconds:g}초 뒤에도 워커가 리밸런스 중입니다. 다시 시도하세요.</translation>
+      <source>The connector {name} was not saved: {reason}</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The cluster was closed.</source>
@@ -3408,6 +3432,21 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/coordinator/group/share/groups.py</name>
+    <message>
+      <source>member {member} left</source>
+      <translation>멤버 {member} 탈퇴</translation>
+    </message>
+    <message>
+      <source>the subscribed topics changed</source>
+      <translation>구독 토픽 변경됨</translation>
+    </message>
+    <message>
+      <source>member {member} joined</source>
+      <translation>멤버 {member} 참여</translation>
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/coordinator/group/streams/groups.py</name>
     <message>
       <source>member {member} joined</source>
@@ -3420,6 +3459,14 @@
     <message>
       <source>member {member} left</source>
       <translation>멤버 {member} 탈퇴</translation>
+    </message>
+    <message>
+      <source>member {member}: {reason}</source>
+      <translation>멤버 {member}: {reason}</translation>
+    </message>
+    <message>
+      <source>a rule has expired its session</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -3557,6 +3604,10 @@
     <message>
       <source>drop must be 'request' or 'response', not '{value}'. The nearest is {nearest}.</source>
       <translation>drop은 'request' 또는 'response'여야 합니다. 입력한 값: '{value}'. 가장 가까운 것은 {nearest}입니다.</translation>
+    </message>
+    <message>
+      <source>Rules do not apply to {api}. Break the link to the controller instead.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Rules do not apply to logins.</source>
@@ -4022,6 +4073,57 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/engine/findings/diagnoses/streams.py</name>
+    <message>
+      <source>Source topic does not exist</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Create the topic before the application starts, or correct its name in the topology.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Application {group} gets no tasks. The coordinator says: {detail}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Topics are not co-partitioned</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Topics that are joined need equal numbers of partitions. Add partitions, or call repartition() before the join.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>An internal topic was made for another number of partitions. Delete the group with its internal topics.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>More instances than tasks</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>A task has one thread. Run fewer instances, lower {setting}, or give the source topics more partitions.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{client} has no task: application {group} has {threads} stream threads, and its task count is {tasks}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>A restore holds up processing</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Keep state.dir across restarts. With {setting} at 1, another instance has a copy of the store ready.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{client} of application {group} has been restoring {topics} for {span}, with {left} offsets to go. Until then these tasks process nothing: {tasks}.</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/engine/findings/diagnoses/waiting.py</name>
     <message>
       <source>No partitions</source>
@@ -4050,10 +4152,6 @@
     <message>
       <source>{client} of group {group} asks for topic {topic}, which does not exist.</source>
       <translation>{group} 그룹의 {client} 클라이언트가 존재하지 않는 {topic} 토픽을 요청합니다.</translation>
-    </message>
-    <message>
-      <source>The nearest name is {topic}.</source>
-      <translation>가장 비슷한 이름은 {topic}입니다.</translation>
     </message>
     <message>
       <source>Address not reached</source>
@@ -4085,6 +4183,13 @@
     <message>
       <source>{names} and {count} more</source>
       <translation>{names} 외 {count}개</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/view.py</name>
+    <message>
+      <source>The nearest name is {topic}.</source>
+      <translation>가장 비슷한 이름은 {topic}입니다.</translation>
     </message>
   </context>
   <context>

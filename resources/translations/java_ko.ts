@@ -23,6 +23,22 @@
       <translation>Java 찾는 중</translation>
     </message>
     <message>
+      <source>If an installer has changed PATH or JAVA_HOME, start KafkaLab again.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Java is needed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Look again</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Get Java at adoptium.net</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>They are fetched once from {server}, checked against known checksums, and kept in {folder}.</source>
       <translation>{server}에서 한 번 받아 알려진 체크섬과 대조한 뒤 {folder}에 보관합니다.</translation>
     </message>

@@ -33,6 +33,10 @@
       <translation>주키퍼</translation>
     </message>
     <message>
+      <source>Streams and Connect</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Mysteries</source>
       <translation>미스터리</translation>
     </message>
@@ -57,6 +61,33 @@
     <message>
       <source>'{word}' is not known here. The nearest valid word is '{nearest}'.</source>
       <translation>여기서는 쓸 수 없는 단어입니다: '{word}'. 가장 비슷한 단어는 '{nearest}'입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/lessons/java_orders.py</name>
+    <message>
+      <source>Write this as: {usage}</source>
+      <translation>다음 형식으로 쓰세요: {usage}</translation>
+    </message>
+    <message>
+      <source>A lesson cannot set {setting}: it could reach beyond its own cluster.</source>
+      <translation>레슨에서는 {setting} 설정을 바꿀 수 없습니다. 레슨의 클러스터 밖에 영향을 줄 수 있기 때문입니다.</translation>
+    </message>
+    <message>
+      <source>No Connect worker is running. Start one first.</source>
+      <translation>실행 중인 Connect 워커가 없습니다. 먼저 하나를 시작하세요.</translation>
+    </message>
+    <message>
+      <source>Append lines to {file}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Append lines</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Each line has its number.</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
