@@ -18,7 +18,7 @@ import typer
 from kafkalab import __version__
 from kafkalab.cli.audit import audit
 from kafkalab.cli.cluster_options import EXIT_USAGE, Given, read_attachment, read_options, takes_cluster_options
-from kafkalab.cli.copy import copy_command
+from kafkalab.cli.copying import copy_command
 from kafkalab.cli.exec import execute
 from kafkalab.cli.imports import modules_that_stay
 from kafkalab.cli.kafka_tools import add_tools
