@@ -1,10 +1,11 @@
-"""kafka-share-groups.sh: groups whose members share partitions like a queue (KIP-932). KafkaLab's own brokers have none."""
+"""kafka-share-groups.sh: groups whose members share partitions like a queue (KIP-932)."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.group_descriptions import partitions_in
+from kafkalab.engine.client.groups import Committed
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import by_partition, error_of
 from kafkalab.engine.common.errors import Errors
@@ -17,7 +18,8 @@ from kafkalab.tools.group_tools.committed import GROUP_ERRORS
 from kafkalab.tools.group_tools.newer_types import NewerGroupTool
 from kafkalab.tools.group_tools.options import (
     ACTIONS,
-    BASIC_TARGETS,
+    ALL_TARGETS,
+    EXPORT,
     GROUP_OPTIONS,
     GROUP_SCOPES,
     TOPIC_OPTIONS,
@@ -32,6 +34,7 @@ from kafkalab.tools.operations.lookups import known
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import AlterShareGroupOffsetsRequest, ShareGroupDescribeResponse
 
+_TARGETS: Final = [one for one in ALL_TARGETS if one.name not in ("by-duration", "shift-by")]
 _MEMBER_COLUMNS: Final = "GROUP:15+, CONSUMER-ID:15+, HOST:15+, CLIENT-ID:15+, #PARTITIONS:12, MEMBER-EPOCH:13?, ASSIGNMENT:0"
 _STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:15, GROUP-EPOCH:12?, ASSIGNMENT-EPOCH:17?, #MEMBERS:0"
 
@@ -96,12 +99,14 @@ class _ShareGroups(NewerGroupTool):
         except ToolError as e:
             # Only these failures end Kafka's tool with status 1.
             raise UsageError(e.message, hint=e.hint, error=e.error) from e
-        offsets = RequestedReset(self).offsets(group, named_partitions(self.client, topics) if topics else self._offsets(group), {})
+        before = self._offsets(group) if not topics or self.call.has("to-current") else {}
+        starts = {partition: Committed(one.start_offset) for partition, one in before.items() if one.start_offset >= 0}
+        offsets = RequestedReset(self).offsets(group, named_partitions(self.client, topics) if topics else before, starts)
         if self.call.has("execute"):
-            starts = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
-            body: AlterShareGroupOffsetsRequest.Body = {"group_id": group, "topics": by_topic(starts, "topic_name")}
+            rows = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
+            body: AlterShareGroupOffsetsRequest.Body = {"group_id": group, "topics": by_topic(rows, "topic_name")}
             self.ask(group, ApiKey.ALTER_SHARE_GROUP_OFFSETS, body, lambda one: [one, *by_partition(one.responses, "topic_name").values()])
-        print_resets(self, {group: offsets})
+        print_resets(self, {group: offsets} if offsets else {})
 
     def delete_offsets(self) -> None:
         group, topics = self.call.text("group", ""), sorted(set(self.call.texts("topic")))
@@ -128,12 +133,13 @@ def _run(call: ToolCall) -> int:
     require_mode(call)
     if action == "reset-offsets":
         call.one_of("group", message="Option [reset-offsets] takes the option: [group]")
-        takes_one_of(call, action, "all-topics", "topic")
-        takes_one_of(call, action, *(one.name for one in BASIC_TARGETS))
+        takes_one_of(call, action, "all-topics", "from-file", "topic")
+        call.forbid(*call.which("topic", "all-topics", "from-file"))
+        takes_one_of(call, action, *sorted(one.name for one in _TARGETS))
     check_topic_options(call)
     return _ShareGroups(call).run(action)
 
 
 COMMAND: Final = ToolCommand(
-    [*GROUP_OPTIONS, *TOPIC_OPTIONS, *BASIC_TARGETS], _run, examples=["--bootstrap-server localhost:9092 --describe --group workers"]
+    [*GROUP_OPTIONS, *TOPIC_OPTIONS, *_TARGETS, EXPORT], _run, examples=["--bootstrap-server localhost:9092 --describe --group workers"]
 )

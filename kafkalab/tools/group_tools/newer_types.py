@@ -25,7 +25,7 @@ class NewerGroupTool(GroupTool):
     describing_api: ClassVar[Api]
     not_own: ClassVar[str]
     """Kafka's words for a group that is not of this type."""
-    alternative: ClassVar[str] = "KafkaLab's brokers do not."
+    alternative: ClassVar[str] = "Brokers on ZooKeeper have none."
 
     @cached_property
     def lack(self) -> str | None:
