@@ -11,13 +11,14 @@ import pytest
 from kafkalab.engine.simulation.run import RunSettings, run_seed
 from tests.simulation.planted import BUGS, SHORT, PlantedBug, findings, planted
 from tests.simulation.planted_groups import GROUP_BUGS
+from tests.simulation.planted_shares import SHARE_BUGS
 from tests.simulation.planted_transactions import TRANSACTION_BUGS
 from tests.simulation.planted_zookeeper import ZOOKEEPER_BUGS
 from tests.support.thorough import thorough
 
 pytestmark = pytest.mark.usefixtures("quiet_nodes")
 
-ALL_BUGS = (*BUGS, *TRANSACTION_BUGS, *GROUP_BUGS, *ZOOKEEPER_BUGS)
+ALL_BUGS = (*BUGS, *TRANSACTION_BUGS, *GROUP_BUGS, *SHARE_BUGS, *ZOOKEEPER_BUGS)
 SEEDS_MAX = 40
 """After a change of the engine, the recorded seed may not find the bug any more; then up to this many others are tried."""
 

@@ -12,6 +12,7 @@ from kafkalab.engine.simulation.wide_faults import WIDE_KINDS
 from kafkalab.engine.simulation.zookeeper.faults import ZOOKEEPER_KINDS
 from tests.simulation.planted import BUGS
 from tests.simulation.planted_groups import GROUP_BUGS
+from tests.simulation.planted_shares import SHARE_BUGS
 from tests.simulation.planted_transactions import TRANSACTION_BUGS
 from tests.simulation.planted_zookeeper import ZOOKEEPER_BUGS
 
@@ -27,7 +28,9 @@ def test_each_planted_bug_has_its_row() -> None:
 
 
 def test_each_planted_bug_of_transactions_groups_and_zookeeper_has_its_row() -> None:
-    assert not [bug.name for bug in (*TRANSACTION_BUGS, *GROUP_BUGS, *ZOOKEEPER_BUGS) if f"| {bug.name} | {bug.what} |" not in README]
+    assert not [
+        bug.name for bug in (*TRANSACTION_BUGS, *GROUP_BUGS, *SHARE_BUGS, *ZOOKEEPER_BUGS) if f"| {bug.name} | {bug.what} |" not in README
+    ]
 
 
 def test_each_fault_is_named() -> None:

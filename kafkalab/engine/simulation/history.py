@@ -41,6 +41,7 @@ from enum import StrEnum
 from math import inf
 from typing import Final, NamedTuple
 
+from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.common.ids import TopicPartition
 
 NO_OFFSET: Final = -1
@@ -136,6 +137,27 @@ class Ownership:
     """When the member sent the last heartbeat that named the partition and succeeded."""
 
 
+@dataclass(slots=True)
+class RecordDelivery:
+    """A record that a member of a share group has acquired, and what has become of that attempt."""
+
+    member: str
+    tp: TopicPartition
+    offset: int
+    count: int
+    asked_ms: float
+    at_ms: float
+    epochs: tuple[int, int]
+    """The leader epoch at the broker at those two times."""
+    lock_ends_ms: float
+    """At the earliest."""
+    held_until_ms: float = -inf
+    """The lock and the share session have lasted at least until then."""
+    acknowledgement: AcknowledgeType | None = None
+    confirmed_ms: float = inf
+    confirming_epoch: int = -1
+
+
 class Anomaly(NamedTuple):
     """Something that clients must not observe."""
 
@@ -156,6 +178,7 @@ class History:
     commits: list[Commit] = field(default_factory=list)
     commit_reads: list[CommitRead] = field(default_factory=list)
     ownerships: list[Ownership] = field(default_factory=list)
+    deliveries: list[RecordDelivery] = field(default_factory=list)
     is_complete: bool = False
     """Whether everything was read at the end, from the first to the last offset."""
     last_readers: set[str] = field(default_factory=set)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from kafkalab.engine.common.errors import ApiError
-from kafkalab.engine.common.ids import TopicIdPartition
+from kafkalab.engine.common.ids import SHARE_GROUP_STATE_TOPIC, TopicIdPartition
 from kafkalab.engine.metadata.image import MetadataImage, PartitionRegistration
 from kafkalab.engine.replica.manager import ReplicaManager
 from kafkalab.engine.replica.partition import HostedPartition
@@ -171,7 +171,9 @@ class ReplicaInvariants:
             self._fail(
                 "committed records truncated", f"{name}: its log was truncated to {log_end}, below its high watermark {last.high_watermark}"
             )
-        if log.log_start_offset and log.log_start_offset > self.retention.lawful_start(key):
+        # The share coordinator prunes its own topic. The deliveries show whether it has kept enough.
+        is_pruned = log.topic_partition.topic == SHARE_GROUP_STATE_TOPIC
+        if log.log_start_offset and not is_pruned and log.log_start_offset > self.retention.lawful_start(key):
             self._fail("deleted too much", f"{name} starts at {log.log_start_offset}: {self.retention.why(key)}")
         if is_leader:
             registration = self.registrations.get(key)

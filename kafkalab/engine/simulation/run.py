@@ -11,7 +11,9 @@ from typing import Final
 
 from kafkalab.engine.cluster.processes.collector import collecting_rarely
 from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.metadata.image import CONFIG_GROUP
 from kafkalab.engine.simulation.clients import SimConsumer, SimMember, SimProducer, SimTransactor
+from kafkalab.engine.simulation.deliveries import check_deliveries
 from kafkalab.engine.simulation.environment import SimulationFailed
 from kafkalab.engine.simulation.epoch_member import SimEpochMember
 from kafkalab.engine.simulation.extras import (
@@ -29,6 +31,7 @@ from kafkalab.engine.simulation.invariants import Invariants
 from kafkalab.engine.simulation.ledger_judge import LAST_REPORTS_MS, check_ledger, keep_ledger
 from kafkalab.engine.simulation.nemesis import KINDS, Episode, plan
 from kafkalab.engine.simulation.recorder import record_world
+from kafkalab.engine.simulation.share_consumer import SHARE_BROKER_CONFIG, SHARE_GROUP_CONFIG, SimShareConsumer
 from kafkalab.engine.simulation.stream_thread import STANDBYS, SimStreamThread
 from kafkalab.engine.simulation.telemetry import TimedEvent
 from kafkalab.engine.simulation.transfers import TransferClients, start_transfers
@@ -47,7 +50,12 @@ BASE_CONFIG: Final[Mapping[str, str]] = {
     # A broker gives up registering after this time, as in Kafka. In a run the quorum always comes back.
     "initial.broker.registration.timeout.ms": "600000",
 }
-MEMBER_KINDS: Final[Mapping[str, type[SimMember]]] = {"classic": SimMember, "consumer": SimEpochMember, "streams": SimStreamThread}
+MEMBER_KINDS: Final[Mapping[str, type[SimMember]]] = {
+    "classic": SimMember,
+    "consumer": SimEpochMember,
+    "streams": SimStreamThread,
+    "share": SimShareConsumer,
+}
 """By group protocol."""
 KILLS: Final = ("kill", "kill_controller", "kill_zookeeper", "power_loss", "power_loss_controller", "power_loss_zookeeper")
 SETTLE_WITHIN_MS: Final = 120_000.0
@@ -177,6 +185,8 @@ def run_seed(
     config = {**(settings_of_seed(rng) if settings.varies_config else BASE_CONFIG), **settings.config}
     if settings.group_protocol == "streams":
         config = {**STANDBYS, **config}
+    elif settings.group_protocol == "share":
+        config = {**SHARE_BROKER_CONFIG, **config}
     wide = Random(f"{seed}/wide")
     topics = extra_topics(wide, settings.kinds) if settings.is_wide else []
     if settings.is_wide:
@@ -218,7 +228,7 @@ def run_seed(
     history.unclean = invariants.registrations.unclean_partitions
     history.compacted = {tp for topic in topics if topic.name == COMPACTED for tp in topic.partitions}
     # Offsets and transactions promise nothing once their own records are lost.
-    outcomes.anomalies = [] if _lawful_losses(settings, invariants) - {TOPIC} else check_history(history)
+    outcomes.anomalies = [] if _lawful_losses(settings, invariants) - {TOPIC} else check_history(history) + check_deliveries(history)
     if outcomes.is_right:
         outcomes.anomalies = check_ledger(world, history, ledger, (TOPIC, UNCLEAN))
     outcomes.virtual_ms = world.now_ms
@@ -274,6 +284,8 @@ def _run(
     world.create_topic(TOPIC, settings.partitions, min(3, settings.brokers), own)
     for topic in topics:
         world.create_topic(topic.name, PARTITIONS, min(3, settings.brokers), topic.config)
+    if settings.group_protocol == "share":
+        world.alter_config(CONFIG_GROUP, GROUP, SHARE_GROUP_CONFIG)
     partitions = [TopicPartition(TOPIC, index) for index in range(settings.partitions)]
     producers = [
         SimProducer(world, f"producer-{number}", history, partitions, rate=settings.rate, is_idempotent=rng.random() < 0.75)

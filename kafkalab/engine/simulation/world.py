@@ -223,8 +223,12 @@ class SimWorld(SimCluster):
 
     def alter_topic(self, name: str, config: Mapping[str, object]) -> None:
         """Change settings of a topic, and wait for the response; None removes one."""
+        self.alter_config(CONFIG_TOPIC, name, config)
+
+    def alter_config(self, resource_type: int, name: str, config: Mapping[str, object]) -> None:
+        """Change settings of any resource, and wait for the response."""
         done: list[bool] = []
-        self.admin.alter_config(CONFIG_TOPIC, name, config, lambda: done.append(True))
+        self.admin.alter_config(resource_type, name, config, lambda: done.append(True))
         self.run_until(lambda: bool(done), COMMAND_WITHIN_MS, f"settings of {name}")
 
     def add_voter(self, node_id: int, on_answer: Callable[[Errors], None]) -> None:

@@ -1,0 +1,180 @@
+"""A simulated member of a share group (KIP-932). It accepts most records, releases or rejects some, and holds a few beyond their lock."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any, Final
+
+from kafkalab.engine.common.acknowledgements import AcknowledgeType
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.record.batch import iter_records
+from kafkalab.engine.simulation.client import BACKOFF_MS, REQUEST_TIMEOUT_MS, RETRIABLE
+from kafkalab.engine.simulation.cluster import SimCluster
+from kafkalab.engine.simulation.deliveries import DELIVERY_LIMIT, is_poison
+from kafkalab.engine.simulation.epoch_member import SimEpochMember
+from kafkalab.engine.simulation.history import Poll, RecordDelivery
+
+LOCK_MS: Final = 4_000
+SHARE_BROKER_CONFIG: Final[Mapping[str, str]] = {
+    "group.share.min.record.lock.duration.ms": str(LOCK_MS),
+    "group.share.record.lock.duration.ms": str(LOCK_MS),
+    "group.share.max.delivery.count.limit": str(DELIVERY_LIMIT),
+    "group.share.min.session.timeout.ms": "8000",
+    "group.share.session.timeout.ms": "8000",
+    "share.coordinator.state.topic.num.partitions": "3",
+    "share.coordinator.snapshot.update.records.per.snapshot": "10",
+    "share.coordinator.state.topic.prune.interval.ms": "7000",
+}
+"""So that locks and sessions expire, and states are snapshotted and pruned, within a short run."""
+SHARE_GROUP_CONFIG: Final[Mapping[str, object]] = {"share.auto.offset.reset": "earliest", "share.delivery.count.limit": DELIVERY_LIMIT}
+_CHOICES: Final = {AcknowledgeType.ACCEPT: 80, AcknowledgeType.RELEASE: 12, AcknowledgeType.REJECT: 4, AcknowledgeType.RENEW: 4}
+_EXPECTED: Final = RETRIABLE | {Errors.NONE, Errors.INVALID_RECORD_STATE}
+
+
+@dataclass(slots=True)
+class _SimShareSession:
+    epoch: int = 0
+    partitions: set[TopicPartition] = field(default_factory=set)
+    held: dict[tuple[TopicPartition, int], tuple[RecordDelivery, float]] = field(default_factory=dict)
+    """By partition and offset: the delivery, and when the work on it ends."""
+
+
+class SimShareConsumer(SimEpochMember):
+    """Its ``positions`` are the group's start offsets. It has one request at a time under way to each broker."""
+
+    def __init__(self, *arguments: Any, **more: Any) -> None:
+        super().__init__(*arguments, **more)
+        self._partitions: set[TopicPartition] = set()
+        self._sessions: dict[int, _SimShareSession] = {}
+
+    def _send_heartbeat(self, answered: Callable[[Any], None]) -> None:
+        self._ask(
+            ApiKey.SHARE_GROUP_HEARTBEAT,
+            {
+                "group_id": self.group,
+                "member_id": self.name,
+                "member_epoch": self.epoch,
+                "subscribed_topic_names": None if self.epoch else self.topics,
+            },
+            answered,
+        )
+        if self.rng.random() < 0.15:
+            self._ask(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": self.group, "topics": None}]}, self._described)
+        self._open_sessions()
+
+    def _described(self, response: Any) -> None:
+        for topic in response.groups[0].topics if response else ():
+            self.positions |= {TopicPartition(topic.topic_name, one.partition_index): one.start_offset for one in topic.partitions}
+
+    def _assigned(self, assigned: set[TopicPartition]) -> None:
+        self._partitions = assigned
+        self._open_sessions()
+
+    def _open_sessions(self) -> None:
+        leaders = {self.leader_of(tp) for tp in self._partitions}
+        if None in leaders:
+            self.refresh()
+        for broker in sorted(one for one in leaders if one is not None and one not in self._sessions):
+            self._sessions[broker] = _SimShareSession()
+            self._send(broker)
+
+    def _send(self, broker: int) -> None:
+        session, now_ms = self._sessions[broker], self.clock.now_ms()
+        wanted = {tp for tp in self._partitions if self.leader_of(tp) == broker} | {tp for tp, _ in session.held}
+        if not wanted:
+            del self._sessions[broker]
+            closing = {"group_id": self.group, "member_id": self.name, "share_session_epoch": -1}
+            self.network.send(broker, ApiKey.SHARE_ACKNOWLEDGE, closing, lambda response: None, timeout_ms=REQUEST_TIMEOUT_MS)
+            return
+        due = [session.held[place][0] for place in sorted(session.held) if session.held[place][1] <= now_ms]
+        for one in due:
+            (chosen,) = self.rng.choices(list(_CHOICES), list(_CHOICES.values()))
+            one.acknowledgement = AcknowledgeType.RELEASE if is_poison(one.offset) else chosen
+        is_renewal = any(one.acknowledgement is AcknowledgeType.RENEW for one in due)
+        is_fetch = not due or not (is_renewal or self.rng.random() < 0.3)
+        topics: dict[str, list[dict[str, Any]]] = {}
+        for tp in sorted(wanted if is_fetch else {one.tp for one in due}):
+            batches = [
+                {"first_offset": d.offset, "last_offset": d.offset, "acknowledge_types": [d.acknowledgement]} for d in due if d.tp == tp
+            ]
+            topics.setdefault(tp.topic, []).append({"partition_index": tp.partition, "acknowledgement_batches": batches})
+        body: dict[str, Any] = {
+            "group_id": self.group,
+            "member_id": self.name,
+            "share_session_epoch": session.epoch,
+            "is_renew_ack": is_renewal,
+        }
+        body["topics"] = [{"topic_id": self.topic_ids[name], "partitions": rows} for name, rows in topics.items()]
+        if is_fetch:
+            records_max = self.rng.choice((1, 5, 100))
+            body |= {"max_wait": 300, "min_bytes": 1, "max_bytes": 1 << 20, "max_records": records_max, "batch_size": records_max}
+            body |= {"share_acquire_mode": self.rng.randrange(2), "forgotten_topics_data": self._by_topic_id(session.partitions - wanted)}
+            session.partitions = wanted
+        answered = partial(self._answered, broker, now_ms, due, {tp: self._epoch_at(broker, tp) for tp in wanted})
+        self.network.send(
+            broker, ApiKey.SHARE_FETCH if is_fetch else ApiKey.SHARE_ACKNOWLEDGE, body, answered, timeout_ms=REQUEST_TIMEOUT_MS
+        )
+
+    def _epoch_at(self, broker: int, tp: TopicPartition) -> int:
+        """Locks end with a leader epoch. Responses do not tell it, so the judge looks into the broker."""
+        assert isinstance(self.world, SimCluster), "share consumers need brokers"
+        node = self.world.nodes[broker].node
+        partition = None if node is None or node.replica_manager is None else node.replica_manager.partition(tp)
+        return -1 if partition is None else partition.leader_epoch
+
+    def _answered(
+        self, broker: int, asked_ms: float, due: list[RecordDelivery], epochs: Mapping[TopicPartition, int], response: Any
+    ) -> None:
+        session, now_ms = self._sessions[broker], self.clock.now_ms()
+        if response is None or response.error_code:
+            del self._sessions[broker]
+            self.later(BACKOFF_MS, partial(self.refresh, self._open_sessions))
+            return
+        session.epoch += 1
+        for one, _ in session.held.values():
+            one.held_until_ms = min(asked_ms, one.lock_ends_ms)
+        for one in due:
+            del session.held[one.tp, one.offset]
+        pause_ms = 0.0
+        for topic in response.responses:
+            for row in topic.partitions:
+                tp = TopicPartition(self.topic_names[topic.topic_id], row.partition_index)
+                epoch = self._epoch_at(broker, tp)
+                refusal = getattr(row, "acknowledge_error_code", row.error_code)
+                for one in () if refusal else (one for one in due if one.tp == tp):
+                    if one.acknowledgement is not AcknowledgeType.RENEW:
+                        one.confirmed_ms, one.confirming_epoch = now_ms, max(epoch, one.epochs[1])
+                    elif now_ms < one.lock_ends_ms:
+                        one.lock_ends_ms = asked_ms + LOCK_MS
+                        session.held[tp, one.offset] = one, now_ms + self.rng.uniform(0, LOCK_MS)
+                # A new leader knows nothing of the offsets that the previous one has delivered.
+                if (error := Errors(row.error_code or refusal)) not in _EXPECTED and not (error == refusal == Errors.INVALID_REQUEST):
+                    self.unexpected.append(f"{error.name} for {tp} in {self.group}")
+                if error in RETRIABLE:
+                    self.forget_leader(tp)
+                    pause_ms = BACKOFF_MS
+                for acquired in getattr(row, "acquired_records", ()):
+                    self._take(session, tp, row.records, acquired, asked_ms, (epochs.get(tp, -1), epoch))
+        if pause_ms:
+            self.refresh(self._open_sessions)
+        self.later(pause_ms, partial(self._send, broker))
+
+    def _take(
+        self, session: _SimShareSession, tp: TopicPartition, data: bytes, acquired: Any, asked_ms: float, epochs: tuple[int, int]
+    ) -> None:
+        now_ms = self.clock.now_ms()
+        offsets = range(acquired.first_offset, acquired.last_offset + 1)
+        for check in self.world.read_checks:
+            check(self.name, *tp, offsets.stop)
+        self.run_number += 1
+        records = tuple((one.offset, one.value or b"") for one in iter_records(data) if one.offset in offsets)
+        self.history.polls.append(Poll(self.name, self.run_number, False, tp, now_ms, records))
+        for offset, _ in records:
+            delivery = RecordDelivery(self.name, tp, offset, acquired.delivery_count, asked_ms, now_ms, epochs, asked_ms + LOCK_MS)
+            self.history.deliveries.append(delivery)
+            work_ms = self.rng.uniform(0, 1.5 * LOCK_MS) if self.rng.random() < 0.05 and not is_poison(offset) else 0
+            session.held[tp, offset] = delivery, now_ms + work_ms
