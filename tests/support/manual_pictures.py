@@ -12,7 +12,7 @@ import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from itertools import pairwise
+from itertools import count, islice, pairwise
 from pathlib import Path
 from typing import Final
 
@@ -34,7 +34,9 @@ from tests.support.window.whole_program import Condition, Steps, User, use_progr
 
 PICTURES: Final = Path(__file__).parents[2] / "resources" / "manual" / "pictures"
 WIDTH_PX, HEIGHT_PX = 1366, 768
-CLUSTER_OPTIONS: Final = ClusterOptions(port=0, config={"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"})
+SESSIONS: Final = {"broker.session.timeout.ms": "4000", "broker.heartbeat.interval.ms": "500"}
+SESSIONS_OF_STREAMS: Final = dict.fromkeys(("group.streams.min.session.timeout.ms", "group.streams.session.timeout.ms"), "12000")
+CLUSTER_OPTIONS: Final = ClusterOptions(port=0, config=SESSIONS | SESSIONS_OF_STREAMS)
 HISTORY_S: Final = 12.0
 """Rates and charts need this much traffic."""
 SETTLE_S: Final = 2.5
@@ -48,8 +50,8 @@ def after(seconds: float) -> Condition:
     return lambda: time.monotonic() > end
 
 
-def take(widget: QWidget, path: Path) -> Steps:
-    yield after(SETTLE_S)
+def take(widget: QWidget, path: Path, settle_s: float = SETTLE_S) -> Steps:
+    yield after(settle_s)
     widget.grab().save(str(path))
     with Image.open(path) as picture:
         reduced = picture.convert("RGB").quantize(dither=Image.Dither.NONE)
@@ -210,9 +212,34 @@ def show_pages(folder: Path, user: User) -> Steps:
     yield from show_loss(user, folder)
 
 
+def show_restore(folder: Path, user: User) -> Steps:
+    """One of two word counts is killed. A rule and small fetches slow the other one's restore. It needs Java, and fetches the jars."""
+    window, cluster, name = user.session.window, user.session.cluster, "streams-wordcount"
+    yield from begin(user)
+    for number in (1, 2):
+        config = {"client.id": f"counter-{number}", "restore.consumer.max.partition.fetch.bytes": "20000"}
+        assert not (yield from user.do(call("start_word_count", config, download=True)))
+    window.show_link(Link.group(name))
+    yield lambda: [len(one.active) for one in cluster.streams.by_id[name].instances.values()] == [3, 3]
+    with Producer({"bootstrap.servers": user.session.host.bootstrap_servers, "client.id": "typist", "log_level": 0}) as producer:
+        numbers = count()
+
+        def typing(until: Condition) -> Steps:
+            while not until():
+                for number in islice(numbers, 20):
+                    producer.produce("streams-plaintext-input", " ".join(f"word{number}x{place}" for place in range(5)))
+                yield after(FRAME_S)
+
+        yield from typing(after(2 * HISTORY_S))
+        assert not (yield from user.do(call("add_rule", "Fetch", client="counter-1-StateUpdater-1-restore-consumer", delay_ms=1_500)))
+        assert not (yield from user.do(call("kill_java", "word-count-2")))
+        yield from typing(lambda: any(one.offset > one.end_offset / 3 for one in cluster.streams.by_id[name].restores))
+        yield from take(window, folder / "topology.png", settle_s=0)
+
+
 def main() -> None:
     os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en")
-    parts = {"pages": show_pages, "tutorial": show_tutorial, "film": film_failover}
+    parts = {"pages": show_pages, "tutorial": show_tutorial, "film": film_failover, "streams": show_restore}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", nargs="?", type=Path, default=PICTURES)
     parser.add_argument("--only", choices=parts)
