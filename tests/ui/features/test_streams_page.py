@@ -17,6 +17,7 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.engine.cluster.attached.poller import Poller
+from kafkalab.engine.cluster.attached.streams_groups import streams_facts
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.hub import TelemetryHub
@@ -226,6 +227,8 @@ def test_an_attached_cluster_gives_graph_tasks_and_reported_restores() -> None:
         nodes = [{"name": "in", "node_type": 1, "source_topics": ["orders"]}]
         sent = {"group_id": "g", "member_id": "a", "topology_description": {"subtopologies": [{"subtopology_id": "0", "nodes": nodes}]}}
         client.ask(ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, 0, sent)
+        before_4_4 = client.ask(ApiKey.STREAMS_GROUP_DESCRIBE, 0, {"group_ids": ["g"], "include_topology_description": True}).groups[0]
+        assert [part.tasks for part in streams_facts(before_4_4).subtopologies] == [2, 2] and not streams_facts(before_4_4).processors
         hub, model = TelemetryHub(), AttachedModel(Attachment(lab.bootstrap_servers))
         reader = hub.open_reader()
         with closing(Poller(lab.bootstrap_servers, hub)) as poller:

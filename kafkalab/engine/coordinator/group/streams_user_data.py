@@ -13,19 +13,21 @@ from io import BytesIO
 from typing import Any, Final
 
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions, user_data_of
+from kafkalab.engine.coordinator.group.streams.topology import SUBTOPOLOGIES_MAX, TASKS_MAX
 from kafkalab.engine.telemetry.streams import InstanceTasks, StreamsFacts, SubtopologyFacts, TaskName
 
 STREAMS_ASSIGNOR: Final = "stream"
 VERSION_MIN: Final = 3
 """Kafka 2.0. From it on, both begin with the version in use and the highest possible one."""
 NAMED_TOPOLOGIES_FROM: Final = 10
-LISTED_MAX: Final = 10_000
-"""Of tasks, and of a standby task's partitions; as many as a streams group may have tasks."""
 _REPARTITION_ENDINGS: Final = ("-repartition", "-subscription-registration-topic", "-subscription-response-topic")
 
 
 def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) -> StreamsFacts:
-    """:param members: the id, subscription and assignment of each."""
+    """A topology beyond the bounds of a streams group is left out.
+
+    :param members: the id, subscription and assignment of each.
+    """
     threads = []
     sources: dict[str, set[str]] = {}
     counts: dict[str, int] = {}
@@ -35,11 +37,11 @@ def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) ->
         # The active tasks are listed once for each of the member's partitions, in the order of those.
         for (name, number), (topic, _) in zip(active, partitions, strict=False):
             sources.setdefault(name, set()).add(topic)
-            counts[name] = min(max(counts.get(name, 0), number + 1), LISTED_MAX)
+            counts[name] = max(counts.get(name, 0), number + 1)
         process_id = _process_id(user_data_of(subscription, is_assignment=False)) or member_id
         threads.append(InstanceTasks(member_id, process_id, active=tuple(sorted(set(active))), standby=tuple(sorted(standby))))
     parts = []
-    for name, topics in sorted(sources.items()):
+    for name, topics in sorted(sources.items()) if len(counts) <= SUBTOPOLOGIES_MAX and sum(counts.values()) <= TASKS_MAX else ():
         internal = {topic for topic in topics if topic.startswith(f"{group_id}-") and topic.endswith(_REPARTITION_ENDINGS)}
         parts.append(SubtopologyFacts(name, tuple(sorted(topics - internal)), tuple(sorted(internal)), tasks=counts[name]))
     return StreamsFacts(subtopologies=tuple(parts), members=tuple(threads))
@@ -58,7 +60,7 @@ def _tasks(data: bytes) -> tuple[list[TaskName], list[TaskName]]:
 
     def listed() -> range:
         (count,) = read(">I")
-        if count > LISTED_MAX:
+        if count > TASKS_MAX:
             raise struct.error("too many")
         return range(count)
 

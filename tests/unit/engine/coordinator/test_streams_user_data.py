@@ -49,6 +49,11 @@ def test_data_that_is_cut_short_gives_no_tasks() -> None:
         assert classic_facts("app", [("m", b"", _assignment(_tasks(11)[:size]))]).members == (InstanceTasks("m", "m"),)
 
 
+def test_a_task_with_a_huge_number_gives_no_topology() -> None:
+    facts = classic_facts("app", [("m", b"", _assignment(struct.pack(">iiiiii", 9, 11, 1, 0, 2**31 - 1, 0)))])
+    assert facts.members[0].active == (("0", 2**31 - 1),) and not facts.subtopologies
+
+
 @settings(max_examples=50)
 @given(st.binary(max_size=80))
 def test_rubbish_leaves_the_members(data: bytes) -> None:
