@@ -63,7 +63,7 @@ class StreamsApplication:
         for thread in facts.members:
             if (member := members.get(thread.member_id)) is None:
                 continue
-            new = StreamsInstance(thread.process_id, instance_of(member.client_id), thread.endpoint or member.client_host)
+            new = StreamsInstance(thread.process_id, instance_of(member.client_id), thread.endpoint or member.client_host.lstrip("/"))
             instance = self.instances.setdefault(thread.process_id, new)
             instance.threads += 1
             instance.active += thread.active

@@ -54,7 +54,7 @@ class TaskCard:
     @property
     def sentences(self) -> list[str]:
         """All that it shows but its title."""
-        roles = ((tr("active: {tasks}"), self.active), (tr("standby: {tasks}"), self.standby))
+        roles = (("{tasks}" if self.tone is Tone.WARN else tr("active: {tasks}"), self.active), (tr("standby: {tasks}"), self.standby))
         return [self.detail, *(text.format(tasks=", ".join(tasks)) for text, tasks in roles if tasks), *(line for line, _ in self.lines)]
 
 
@@ -70,7 +70,7 @@ def task_cards(words: ApplicationWords, now_ms: float) -> list[TaskCard]:
     tasks = {(part.subtopology_id, number) for part in application.facts.subtopologies for number in range(part.tasks)}
     idle = task_names(tasks.difference(*(instance.active for instance in instances)))
     waiting = TaskCard(
-        tr("No instance"), tr("These tasks wait for one.") if idle else tr("The application is not running."), Tone.WARN, idle
+        tr("No instance"), tr("These tasks wait for one.") if cards else tr("The application is not running."), Tone.WARN, idle
     )
     return [*cards.values(), waiting] if idle or not cards else list(cards.values())
 
@@ -88,7 +88,7 @@ def _card(instance: StreamsInstance, words: ApplicationWords, now_ms: float) -> 
     card.detail = " · ".join(facts)
     origins: defaultdict[str, list[TaskName]] = defaultdict(list)
     for task in instance.active:
-        if (move := application.moves.get(task)) is not None and now_ms - move[1] < MOVE_SHOWN_MS:
+        if (move := application.moves.get(task)) is not None and now_ms - move[1] < MOVE_SHOWN_MS and move[0] != instance.name:
             origins[move[0]].append(task)
     for origin, tasks in origins.items():
         card.lines.append((tr("took {tasks} from {instance}").format(tasks=join_names(task_names(tasks)), instance=origin), None))
