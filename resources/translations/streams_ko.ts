@@ -5,25 +5,25 @@
     <name>kafkalab/ui/features/streams/feature.py</name>
     <message>
       <source>Topology</source>
-      <translation type="unfinished" />
+      <translation>토폴로지</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/streams/graph_picture.py</name>
     <message>
       <source>Topology</source>
-      <translation type="unfinished" />
+      <translation>토폴로지</translation>
     </message>
     <message>
       <source>Click for the records of {topic}</source>
-      <translation type="unfinished" />
+      <translation>클릭하면 {topic} 토픽의 레코드를 표시합니다</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/streams/tab.py</name>
     <message>
       <source>Sub-topology</source>
-      <translation type="unfinished" />
+      <translation>서브 토폴로지</translation>
     </message>
     <message>
       <source>Name</source>
@@ -35,95 +35,95 @@
     </message>
     <message>
       <source>Leads to</source>
-      <translation type="unfinished" />
+      <translation>다음 노드</translation>
     </message>
     <message>
       <source>Written</source>
-      <translation type="unfinished" />
+      <translation>쓰기</translation>
     </message>
     <message>
       <source>Read</source>
-      <translation type="unfinished" />
+      <translation>읽기</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/streams/tasks_picture.py</name>
     <message>
       <source>active: {tasks}</source>
-      <translation type="unfinished" />
+      <translation>활성: {tasks}</translation>
     </message>
     <message>
       <source>standby: {tasks}</source>
-      <translation type="unfinished" />
+      <translation>스탠바이: {tasks}</translation>
     </message>
     <message>
       <source>No instance</source>
-      <translation type="unfinished" />
+      <translation>인스턴스 없음</translation>
     </message>
     <message>
       <source>These tasks wait for one.</source>
-      <translation type="unfinished" />
+      <translation>이 태스크들은 인스턴스를 기다립니다.</translation>
     </message>
     <message>
       <source>The application is not running.</source>
-      <translation type="unfinished" />
+      <translation>애플리케이션이 실행 중이 아닙니다.</translation>
     </message>
     <message>
       <source>Instance {name}</source>
-      <translation type="unfinished" />
+      <translation>인스턴스 {name}</translation>
     </message>
     <message numerus="yes">
       <source>{n} threads</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>스레드 {n}개</numerusform>
       </translation>
     </message>
     <message>
       <source>✕ not connected; its session has not ended</source>
-      <translation type="unfinished" />
+      <translation>✕ 연결 없음, 세션은 아직 유지됨</translation>
     </message>
     <message>
       <source>{count} standby</source>
-      <translation type="unfinished" />
+      <translation>스탠바이 {count}개</translation>
     </message>
     <message>
       <source>no tasks</source>
-      <translation type="unfinished" />
+      <translation>태스크 없음</translation>
     </message>
     <message>
       <source>took {tasks} from {instance}</source>
-      <translation type="unfinished" />
+      <translation>{instance}에서 {tasks} 인수</translation>
     </message>
     <message>
       <source>Tasks by instance</source>
-      <translation type="unfinished" />
+      <translation>인스턴스별 태스크</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/streams/words.py</name>
     <message>
       <source>Global stores</source>
-      <translation type="unfinished" />
+      <translation>전역 저장소</translation>
     </message>
     <message>
       <source>Sub-topology not known</source>
-      <translation type="unfinished" />
+      <translation>서브 토폴로지 알 수 없음</translation>
     </message>
     <message>
       <source>Sub-topology {id}</source>
-      <translation type="unfinished" />
+      <translation>서브 토폴로지 {id}</translation>
     </message>
     <message>
       <source>The classic protocol reveals no processors. With group.protocol=streams, clients of Kafka 4.4 and later send them.</source>
-      <translation type="unfinished" />
+      <translation>classic 프로토콜에서는 프로세서를 알 수 없습니다. group.protocol=streams를 쓰면 Kafka 4.4 이상의 클라이언트가 프로세서를 전송합니다.</translation>
     </message>
     <message>
       <source>The topology has more than {count} processors, so they are not drawn.</source>
-      <translation type="unfinished" />
+      <translation>토폴로지의 프로세서가 {count}개를 넘어 그리지 않습니다.</translation>
     </message>
     <message>
       <source>The coordinator does not have the processors. Clients of Kafka 4.4 and later send them.</source>
-      <translation type="unfinished" />
+      <translation>코디네이터에 프로세서 정보가 없습니다. Kafka 4.4 이상의 클라이언트가 이를 전송합니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} tasks</source>
@@ -133,23 +133,23 @@
     </message>
     <message>
       <source>one of the sub-topologies</source>
-      <translation type="unfinished" />
+      <translation>서브 토폴로지 중 하나</translation>
     </message>
     <message>
       <source>not created yet</source>
-      <translation type="unfinished" />
+      <translation>아직 생성되지 않음</translation>
     </message>
     <message>
       <source>does not exist</source>
-      <translation type="unfinished" />
+      <translation>존재하지 않음</translation>
     </message>
     <message>
       <source>changelog</source>
-      <translation type="unfinished" />
+      <translation>체인지로그</translation>
     </message>
     <message>
       <source>repartition</source>
-      <translation type="unfinished" />
+      <translation>리파티션</translation>
     </message>
     <message>
       <source>topic</source>
@@ -163,25 +163,25 @@
     </message>
     <message numerus="yes">
       <source>restoring in {n} tasks · {share}</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>태스크 {n}개에서 복원 중 · {share}</numerusform>
       </translation>
     </message>
     <message>
       <source>store</source>
-      <translation type="unfinished" />
+      <translation>저장소</translation>
     </message>
     <message>
       <source>store without a changelog</source>
-      <translation type="unfinished" />
+      <translation>체인지로그가 없는 저장소</translation>
     </message>
     <message>
       <source>sink that chooses a topic for each record</source>
-      <translation type="unfinished" />
+      <translation>레코드마다 토픽을 선택하는 싱크</translation>
     </message>
     <message>
       <source>source</source>
-      <translation type="unfinished" />
+      <translation>소스</translation>
     </message>
     <message>
       <source>sink</source>
@@ -189,15 +189,15 @@
     </message>
     <message>
       <source>processor</source>
-      <translation type="unfinished" />
+      <translation>프로세서</translation>
     </message>
     <message>
       <source>processors not shown</source>
-      <translation type="unfinished" />
+      <translation>프로세서 표시 안 됨</translation>
     </message>
     <message>
       <source>{task} restores · {share} % · {left} to go</source>
-      <translation type="unfinished" />
+      <translation>{task} 복원 중 · {share} % · {left}개 남음</translation>
     </message>
     <message>
       <source>lag {lag}</source>
