@@ -1,14 +1,15 @@
 """Apache's own Connect and word count: Kafka's quickstart with KafkaLab's scripts, and a worker of a lab through a kill.
 
 The files of ``config`` have what those of Kafka's distribution have, but free ports and a temporary folder.
+``libs`` has the jars that these programs take from the distribution.
 """
 
 from __future__ import annotations
 
 import json
 import os
-import signal
 import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -16,11 +17,20 @@ from pathlib import Path
 import pytest
 
 from kafkalab import Lab
+from kafkalab.engine.telemetry.java import JavaKind
 from kafkalab.tools.launchers import write_launchers
 from tests.support.apache.apache_kafka import free_port, missing
+from tests.support.apache.connect_jars import fill_libs, provide_jars
 from tests.support.waiting import wait_for
 
 PATIENCE_S = 400
+# Where the tests run in the background, they ignore SIGINT, and their children would too.
+ON_TERMINAL = """
+import fcntl, os, signal, sys, termios
+fcntl.ioctl(0, termios.TIOCSCTTY, 0)
+signal.signal(signal.SIGINT, signal.SIG_DFL)
+os.execlp("sh", "sh", "-c", sys.argv[1])
+"""
 pytestmark = [pytest.mark.skipif(missing() is not None, reason=str(missing())), pytest.mark.timeout(3 * PATIENCE_S)]
 
 
@@ -30,12 +40,15 @@ def run(line: str) -> str:
 
 @contextmanager
 def terminal(line: str, status: int) -> Iterator[None]:
-    """Runs a command until the end of the block. Ctrl+C would be ignored where the tests run in the background."""
-    with subprocess.Popen(f"exec {line}", shell=True, start_new_session=True) as process:
+    """Runs a command on a terminal of its own, and types Ctrl+C at the end of the block."""
+    keys, tty = os.openpty()
+    with subprocess.Popen([sys.executable, "-c", ON_TERMINAL, f"exec {line}"], stdin=tty, start_new_session=True) as process:
         try:
             yield
         finally:
-            process.send_signal(signal.SIGTERM)
+            os.write(keys, b"\x03")
+    os.close(keys)
+    os.close(tty)
     assert process.returncode == status
 
 
@@ -46,6 +59,8 @@ def wait_for_lines(file: str, lines: list[str]) -> None:
 def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     write_launchers(tmp_path / "bin")
+    fill_libs(tmp_path)
+    monkeypatch.setenv("KAFKALAB_KAFKA_HOME", str(tmp_path))
     broker, controller = (f"localhost:{free_port()}" for _ in range(2))
     converters = [f"{part}.converter=org.apache.kafka.connect.json.JsonConverter" for part in ("key", "value")]
     files = {
@@ -78,7 +93,7 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
         run('echo "plugin.path=libs/connect-file-4.3.1.jar" >> config/connect-standalone.properties')
         run(r"printf 'foo\nbar\n' > test.txt")
         configs = " ".join(f"config/connect-{name}.properties" for name in ("standalone", "file-source", "file-sink"))
-        with terminal(f"bin/connect-standalone.sh --download {configs}", 143):
+        with terminal(f"bin/connect-standalone.sh {configs}", 130):
             wait_for_lines("test.sink.txt", ["foo", "bar"])
             records = run(f"{consume} --topic connect-test --max-messages 2").splitlines()
             assert json.loads(records[0]) == {"schema": {"type": "string", "optional": False}, "payload": "foo"}
@@ -88,7 +103,7 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
         run(f"bin/kafka-topics.sh --create {at} --topic streams-plaintext-input")
         run(f"bin/kafka-topics.sh --create {at} --topic streams-wordcount-output --config cleanup.policy=compact")
         demo = "org.apache.kafka.streams.examples.wordcount.WordCountDemo"
-        with terminal(f"bin/kafka-run-class.sh --download {demo} config/streams.properties", 143):
+        with terminal(f"bin/kafka-run-class.sh {demo} config/streams.properties", 130):
             run(f"echo hello kafka hello | bin/kafka-console-producer.sh {at} --topic streams-plaintext-input")
             longs = "value.deserializer=org.apache.kafka.common.serialization.LongDeserializer"
             shown = f"--formatter-property print.key=true --formatter-property {longs}"
@@ -97,10 +112,11 @@ def test_kafkas_quickstart_runs_to_its_last_line(tmp_path: Path, monkeypatch: py
 
 def test_a_killed_worker_of_a_secure_lab_goes_on_with_its_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
+    provide_jars(JavaKind.CONNECT)
     os.mkdir("plugins")
     Path("in.txt").write_text("one\n")
     with Lab(brokers=1, controllers=1, secure=True) as lab:
-        worker = lab.start_connect(plugins="plugins", download=True, timeout=PATIENCE_S)
+        worker = lab.start_connect(plugins="plugins", timeout=PATIENCE_S)
         lab.create_connector("in", {"connector.class": "FileStreamSource", "file": "in.txt", "topic": "lines"}, timeout=PATIENCE_S)
         lab.create_connector("out", {"connector.class": "FileStreamSink", "file": "out.txt", "topics": "lines"}, timeout=PATIENCE_S)
         wait_for_lines("out.txt", ["one"])

@@ -1,0 +1,53 @@
+"""The jars of Connect and of the word count for tests. Maven fetches them, so KafkaLab itself asks no server but one of the test's."""
+
+from __future__ import annotations
+
+import shutil
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+from kafkalab.engine.cluster.java.jars import pinned_jars
+from kafkalab.engine.telemetry.java import JavaKind
+from tests.support.pin_jars import REPOSITORY, resolve
+
+LOG4J = [f"org.apache.logging.log4j:log4j-{name}:2.25.4" for name in ("core", "slf4j-impl")]
+
+
+def provide_jars(kind: JavaKind) -> list[Path]:
+    """Have the pinned jars in Maven's own repository, where KafkaLab finds them."""
+    if missing := [jar.coordinates for jar in pinned_jars(kind) if not (REPOSITORY / jar.path).exists()]:
+        resolve(missing)
+    return [REPOSITORY / jar.path for jar in pinned_jars(kind)]
+
+
+def fill_libs(kafka_home: Path) -> None:
+    """Like those of Kafka's distribution, which logs through Log4j. Of two versions of a jar, the word count's is taken."""
+    (libs := kafka_home / "libs").mkdir()
+    jars = {jar.parent.parent.name: jar for jar in (*resolve(LOG4J), *provide_jars(JavaKind.CONNECT), *provide_jars(JavaKind.WORD_COUNT))}
+    del jars["slf4j-simple"]
+    for jar in jars.values():
+        shutil.copy(jar, libs)
+
+
+@contextmanager
+def mirror_for(home: Path) -> Iterator[list[str]]:
+    """Serves Maven's own repository on loopback, as the mirror in the Maven settings of another user. Gives the paths asked for."""
+    asked: list[str] = []
+
+    class Handler(SimpleHTTPRequestHandler):
+        def log_request(self, *_: object) -> None:
+            asked.append(self.path)
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(Handler, directory=REPOSITORY)) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        mirror = f"<id>own</id><mirrorOf>central</mirrorOf><url>http://127.0.0.1:{server.server_port}</url>"
+        (home / ".m2").mkdir()
+        (home / ".m2" / "settings.xml").write_text(f"<settings><mirrors><mirror>{mirror}</mirror></mirrors></settings>")
+        try:
+            yield asked
+        finally:
+            server.shutdown()
