@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from kafkalab.engine.common.values import ByFields
 from kafkalab.engine.telemetry.events import Event
+
+LOG_LINES_MAX: Final = 5_000
+"""Of each program, in the host and in the window."""
 
 
 class JavaKind(StrEnum):

@@ -130,6 +130,7 @@ QScrollBar::handle {{ background: {t.line}; border-radius: 3px; min-height: 24px
 QScrollBar::handle:hover {{ background: {t.off}; }}
 QScrollBar::add-line, QScrollBar::sub-line {{ width: 0; height: 0; }}
 QScrollBar::add-page, QScrollBar::sub-page {{ background: transparent; }}
+QAbstractScrollArea::corner {{ background: transparent; border: none; }}
 QStatusBar {{ background: {t.panel}; border-top: 1px solid {t.line}; }}
 QStatusBar::item {{ border: none; }}
 QSplitter::handle {{ background: {t.line}; width: 1px; height: 1px; }}

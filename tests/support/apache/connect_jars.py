@@ -12,7 +12,7 @@ from pathlib import Path
 
 from kafkalab.engine.cluster.java.jars import pinned_jars
 from kafkalab.engine.telemetry.java import JavaKind
-from tests.support.pin_jars import REPOSITORY, resolve
+from tests.support.pin_jars import ARTIFACTS, REPOSITORY, resolve
 
 LOG4J = [f"org.apache.logging.log4j:log4j-{name}:2.25.4" for name in ("core", "slf4j-impl")]
 
@@ -25,11 +25,9 @@ def provide_jars(kind: JavaKind) -> list[Path]:
 
 
 def fill_libs(kafka_home: Path) -> None:
-    """Like those of Kafka's distribution, which logs through Log4j. Of two versions of a jar, the word count's is taken."""
+    """Like those of Kafka's distribution, which are of one release and log through Log4j."""
     (libs := kafka_home / "libs").mkdir()
-    jars = {jar.parent.parent.name: jar for jar in (*resolve(LOG4J), *provide_jars(JavaKind.CONNECT), *provide_jars(JavaKind.WORD_COUNT))}
-    del jars["slf4j-simple"]
-    for jar in jars.values():
+    for jar in resolve([*(f"org.apache.kafka:{name}:4.3.1" for names in ARTIFACTS.values() for name in names), *LOG4J]):
         shutil.copy(jar, libs)
 
 

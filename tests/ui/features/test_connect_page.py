@@ -11,6 +11,8 @@ from PySide6.QtWidgets import QApplication
 
 from kafkalab import Lab
 from kafkalab.engine.common.passwords import MASK
+from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.ui.features.clients.heading import diagnose
 from kafkalab.ui.features.connect.form import ConnectorDialog, WorkerQuestion
 from kafkalab.ui.model.attachment import Attachment
 from kafkalab.ui.model.links import CONNECT, Link
@@ -132,6 +134,24 @@ def test_the_map_has_one_card_for_each_connector_and_one_for_the_workers(live: L
             )
         live.wait(lambda: view.places.clients[0].client.subtitle == "writes lines")
     assert Link.connector("bad") in [region.link for region in view.regions]
+
+
+def test_a_source_has_no_warning_once_the_topic_that_it_asked_for_exists(live: LiveWindow, lab: Lab) -> None:
+    cluster = live.context.cluster
+
+    def warnings() -> list[str]:
+        return [
+            found.headline
+            for key in cluster.clients
+            if (found := diagnose(cluster, Link.client(key))) and "UNKNOWN_TOPIC" in found.headline
+        ]
+
+    with Wire(lab.bootstrap_servers, "connector-producer-src-0") as wire:
+        wire.ask(produce("connect-status", b"a"))
+        wire.ask((ApiKey.METADATA, 8, {"topics": [{"name": "late"}], "allow_auto_topic_creation": False}))
+        live.wait(warnings)
+        lab.create_topic("late", 1, 1)
+        live.wait(lambda: not warnings(), 20)
 
 
 @pytest.mark.thorough

@@ -57,6 +57,12 @@ def test_from_no_java_to_a_killed_worker(staged: tuple[LiveWindow, JavaMachine])
     view = window.stage.tab.content()
     assert isinstance(view, JavaView) and not obstacles(view)
     live.wait(lambda: "ConnectDistributed" in view.log.toPlainText())
+    with pytest.MonkeyPatch.context() as patch:
+        for numbers in (range(100), range(60, 160)):
+            lines = [f"line {number}" for number in numbers]
+            patch.setattr(live.lab, "java_log", lambda program, lines=lines: lines)
+            live.wait(lambda last=lines[-1]: view.log.toPlainText().endswith(last))
+        assert view.log.toPlainText().splitlines() == [f"line {number}" for number in range(160)]
     view.filter.setText("no such line")
     assert view.log.toPlainText() == ""
     click(view.buttons["kill_java"])

@@ -19,9 +19,8 @@ from kafkalab.engine.cluster.processes.process_tree import ProcessTree
 from kafkalab.engine.common.config.properties import properties_text
 from kafkalab.engine.common.passwords import without_passwords
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.telemetry.java import JavaProgram, JavaState
+from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 
-LOG_LINES_MAX: Final = 5_000
 LINE_BYTES_MAX: Final = 2_000
 LOOK_INTERVAL_S: Final = 0.2
 HEALTH_TIMEOUT_S: Final = 2.0

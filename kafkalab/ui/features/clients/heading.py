@@ -22,6 +22,7 @@ from kafkalab.ui.shell.page_head import Diagnosis, Heading, gravest
 from kafkalab.ui.theme.formats import format_ago, join_names
 
 ERROR_IS_NEW_MS: Final = 60_000.0
+_LOOK_UP_TOPICS: Final = ("Metadata", "DescribeTopicPartitions")
 
 
 def activity_words(entry: ClientEntry) -> str:
@@ -45,7 +46,7 @@ def client_heading(context: WindowContext, entry: ClientEntry | None) -> Heading
     records = diagnose_records(context, Scope(client_ids=frozenset({entry.key.client_id})))
     state = tr("connected") if entry.connections else tr("left {ago}").format(ago=format_ago(cluster.now_ms - entry.gone_ms))
     finding = of_client(cluster, [entry.key.client_id], entry.group_id)
-    error = _of_error(entry.key.client_id, entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms)
+    error = _of_error(cluster, entry.key.client_id, entry.last_error, cluster.now_ms if entry.connections else entry.gone_ms)
     found = gravest(_of_warning(finding), error, records) or Diagnosis.of_finding(finding)
     return Heading(entry.title, (state, activity_words(entry), entry.software), found)
 
@@ -56,15 +57,20 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     levels = [cluster.connections[key].level for key in client.connections if key in cluster.connections]
     given = newest_error(levels)
     client_id = next((level.client_id for level in levels if given in level.errors), "")
-    return gravest(_of_warning(of_client(cluster, client.client_ids, client.group_id)), _of_error(client_id, given, cluster.now_ms))
+    return gravest(
+        _of_warning(of_client(cluster, client.client_ids, client.group_id)), _of_error(cluster, client_id, given, cluster.now_ms)
+    )
 
 
 def _of_warning(finding: Finding | None) -> Diagnosis | None:
     return Diagnosis.of_finding(finding) if finding is not None and finding.is_warning else None
 
 
-def _of_error(client_id: str, given: GivenError | None, now_ms: float) -> Diagnosis | None:
+def _of_error(cluster: ClusterModel, client_id: str, given: GivenError | None, now_ms: float) -> Diagnosis | None:
     if given is None or now_ms - given.last_ms >= ERROR_IS_NEW_MS:
+        return None
+    if given.error == "UNKNOWN_TOPIC_OR_PARTITION" and given.api in _LOOK_UP_TOPICS and given.subject in cluster.topics:
+        # The topic has been created since: by this very request, or by a client that looks before it creates.
         return None
     why = NoticeAction(tr("Why?"), "why", Link.cluster(), ErrorOf.given(client_id, given))
     return Diagnosis(error_words(given), advice_of(given), (why,), Tone.MUTED if is_passing(given) else Tone.WARN)

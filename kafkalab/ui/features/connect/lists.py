@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from PySide6.QtWidgets import QPushButton
 
+from kafkalab.connect.connectors import FAILED, STOPPED, UNASSIGNED
 from kafkalab.connect.replay import ConnectChange, Store
 from kafkalab.connect.watcher import ConnectWorker
 from kafkalab.ui.features.connect.watch import ConnectWatch
@@ -44,7 +45,7 @@ class WorkersTab(TablePanel[ConnectWorker]):
     def _work_of(self, worker: ConnectWorker) -> Iterator[str]:
         for connector in () if self._watch.state is None else self._watch.state.connectors.values():
             for number, status in ((-1, connector.status), *connector.tasks.items()):
-                if status.worker_id == worker.worker_id and status.state not in ("UNASSIGNED", "STOPPED"):
+                if status.worker_id == worker.worker_id and status.state not in (UNASSIGNED, STOPPED, FAILED):
                     yield connector.name if number < 0 else tr("{name} task {number}").format(name=connector.name, number=number)
 
     def _show(self) -> None:
@@ -72,7 +73,7 @@ class ConnectHistoryTab(TablePanel[ConnectChange]):
             ),
             Column(translatable("Connector"), lambda one: one.connector, name=True),
             Column(translatable("Task"), lambda one: "" if one.task < 0 else str(one.task), lambda one: one.task, mono=True),
-            Column(translatable("Change"), _what, tone=lambda one: Tone.ERROR if one.what == "FAILED" else Tone.TEXT),
+            Column(translatable("Change"), _what, tone=lambda one: Tone.ERROR if one.what == FAILED else Tone.TEXT),
             Column(translatable("Record"), lambda one: f"{one.topic}-{one.partition} @ {one.offset}", tone=lambda _: Tone.MUTED),
             Column(translatable("Details"), lambda one: one.detail),
         )

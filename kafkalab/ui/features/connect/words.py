@@ -66,7 +66,7 @@ def of_connector(connector: Connector, state: ConnectState) -> Diagnosis | None:
         actions = (NoticeAction(tr("Restart what has failed"), "connect.restart_failed", link),) * state.can_be_called
         return Diagnosis(headline.format(name=name, number=number), status.root_cause[:CAUSE_LENGTH_MAX], actions, Tone.ERROR)
     if state.workers and connector_sign(connector, state).tone is Tone.WARN:
-        cause = tr("The other workers take over after scheduled.rebalance.max.delay.ms, by default 5 minutes, unless it comes back.")
+        cause = tr("Unless it returns, the others take over after scheduled.rebalance.max.delay.ms (KafkaLab: 10 s, Kafka: 5 min).")
         return Diagnosis(tr("A worker of {name} has left the group.").format(name=name), cause)
     return None
 

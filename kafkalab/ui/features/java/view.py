@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, QTimer, QUrl
 from PySide6.QtGui import QDesktopServices
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QSplitter, QWidget
 
-from kafkalab.engine.telemetry.java import JavaProgram, JavaState
+from kafkalab.engine.telemetry.java import LOG_LINES_MAX, JavaProgram, JavaState
 from kafkalab.ui.bridge.calls import call, tip_of
 from kafkalab.ui.bridge.java import read_java_log
 from kafkalab.ui.bridge.jobs import Job
@@ -20,7 +20,7 @@ from kafkalab.ui.model.java import JAVA_SIGNS
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.stage_view import StageView
 from kafkalab.ui.theme.fonts import MONO_FAMILY
-from kafkalab.ui.theme.plain_text import visible_lines
+from kafkalab.ui.theme.plain_text import visible, visible_lines
 from kafkalab.ui.theme.tokens import DOCK_PADDING, Theme
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import label
@@ -58,7 +58,7 @@ class JavaView(StageView):
         self._context = context
         self._model: TableModel[JavaProgram] = TableModel(COLUMNS, lambda one: one.name, lambda one: None, self)
         self.table = RowTable(self._model, tr("Java programs"), widths=(160, 110, 170, 210, 90))
-        self.table.selectionModel().selectionChanged.connect(lambda *_: self._show_selected())
+        self.table.selectionModel().selectionChanged.connect(lambda *_: self._choose())
         self.buttons: Final[dict[str, QPushButton]] = {}
         for command, text in (
             ("kill_java", tr("Kill")),
@@ -81,6 +81,7 @@ class JavaView(StageView):
         self.log = QPlainTextEdit(readOnly=True, tabChangesFocus=True, lineWrapMode=QPlainTextEdit.LineWrapMode.NoWrap)
         self.log.setAccessibleName(tr("The program's log"))
         self.log.setStyleSheet(f'QPlainTextEdit {{ font-family: "{MONO_FAMILY}"; }}')
+        self.log.setMaximumBlockCount(LOG_LINES_MAX)
         self._lines: list[str] = []
         self._reading: Job | None = None
         timer = QTimer(self, interval=LOG_INTERVAL_MS)
@@ -124,6 +125,10 @@ class JavaView(StageView):
             self.table.selectRow(len(programs) - 1)
         self._show_selected()
 
+    def _choose(self) -> None:
+        self._take_lines([])
+        self._show_selected()
+
     def _show_selected(self) -> None:
         program, is_live = self.selected, not self._context.is_past
         for command, button in self.buttons.items():
@@ -159,15 +164,20 @@ class JavaView(StageView):
             )
 
     def _take_lines(self, lines: list[str], why_none: str = "") -> None:
+        """Appending is quick, and keeps the user's place and selection."""
         self.log.setPlaceholderText(why_none)
-        # New lines would take away the text that the user is about to copy.
-        if lines != self._lines and not (lines and self.log.hasFocus() and self.log.textCursor().hasSelection()):
-            self._lines = lines
+        before, self._lines = self._lines, lines
+        # The host drops the oldest lines of a long log.
+        starts = (at for at, line in enumerate(before) if [line] == lines[:1] and before[at:] == lines[: len(before) - at])
+        if (start := next(starts, None)) is None:
             self._show_lines()
+        elif text := self._text_of(lines[len(before) - start :]):
+            self.log.appendPlainText(text)
 
     def _show_lines(self) -> None:
-        wanted, down, across = self.filter.text().casefold(), self.log.verticalScrollBar(), self.log.horizontalScrollBar()
-        place, left, follows = down.value(), across.value(), down.value() == down.maximum()
-        self.log.setPlainText(visible_lines("\n".join(line.expandtabs(4) for line in self._lines if wanted in line.casefold())))
-        down.setValue(down.maximum() if follows else place)
-        across.setValue(left)
+        self.log.setPlainText(self._text_of(self._lines))
+        self.log.verticalScrollBar().setValue(self.log.verticalScrollBar().maximum())
+
+    def _text_of(self, lines: list[str]) -> str:
+        wanted = self.filter.text().casefold()
+        return "\n".join(visible(line.expandtabs(4)) for line in lines if wanted in line.casefold())
