@@ -28,12 +28,15 @@ def measure_layouts() -> None:
     """From the description to the paths that are painted."""
     picture = GraphPicture(ClusterModel())
     for processors, parts in ((200, 1), (200, 10), (PROCESSORS_MAX, 1)):
-        spans_ms = []
+        spans_ms, used = [], time.process_time()
         for seed in range(SEEDS):
             clues, began = random_topology(Random(seed), processors, parts), time.perf_counter()
             picture.set_graph(graph_of(clues))
             spans_ms.append((time.perf_counter() - began) * 1000)
-        print(f"{processors} processors in {parts} sub-topologies: median {median(spans_ms):.1f} ms, longest {max(spans_ms):.1f} ms")
+        figures = f"median {median(spans_ms):.1f} ms, longest {max(spans_ms):.1f} ms"
+        print(
+            f"{processors} processors in {parts} sub-topologies: {figures}; processor {(time.process_time() - used) * 1000 / SEEDS:.1f} ms"
+        )
 
 
 def main() -> None:

@@ -13,18 +13,19 @@ from io import BytesIO
 from typing import Any, Final
 
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions, user_data_of
-from kafkalab.engine.coordinator.group.streams.topology import SUBTOPOLOGIES_MAX, TASKS_MAX
 from kafkalab.engine.telemetry.streams import InstanceTasks, StreamsFacts, SubtopologyFacts, TaskName
 
 STREAMS_ASSIGNOR: Final = "stream"
 VERSION_MIN: Final = 3
 """Kafka 2.0. From it on, both begin with the version in use and the highest possible one."""
 NAMED_TOPOLOGIES_FROM: Final = 10
+SUBTOPOLOGIES_MAX, TASKS_MAX = 500, 10_000
+"""The window would stall over a larger topology, which a few bytes can claim."""
 _REPARTITION_ENDINGS: Final = ("-repartition", "-subscription-registration-topic", "-subscription-response-topic")
 
 
 def classic_facts(group_id: str, members: Iterable[tuple[str, bytes, bytes]]) -> StreamsFacts:
-    """A topology beyond the bounds of a streams group is left out.
+    """A topology that is too large is left out.
 
     :param members: the id, subscription and assignment of each.
     """
