@@ -34,17 +34,27 @@ _COLUMNS: Final = {
 }
 """Kafka's titles, and the names in JSON."""
 _NUM_RECORDS: Final = Option("num-records", "How many records to read.", "N")
+MEASURING_OPTIONS: Final = (
+    _NUM_RECORDS,
+    Option("timeout", "End when no record has come for so long (10000).", "[MS]"),
+    options.REPORTING_INTERVAL,
+    Option("date-format", f"A pattern of Java's SimpleDateFormat ({DATE_FORMAT}).", "PATTERN"),
+    Option("hide-header", "Leave out the titles of the columns."),
+    options.PRINT_METRICS,
+    COMMAND_CONFIG,
+    options.COMMAND_PROPERTY,
+    options.older("consumer.config", COMMAND_CONFIG),
+    options.older("messages", _NUM_RECORDS),
+)
+TOO_FEW: Final = (
+    "WARNING: Exiting before consuming the expected number of records: timeout ({timeout_ms} ms) exceeded. "
+    "You can use the --timeout option to increase the timeout."
+)
 
 
 def run(call: ToolCall) -> int:
     call.one_of("topic", "include")
-    call.one_of("messages", "num-records")
-    options.accept_older(
-        call,
-        {"messages": "num-records", "consumer.config": "command-config"},
-        notice="Warning: --{old} is deprecated. Use --{new} instead.",
-        conflict='Option "[{old}]" can\'t be used with option "[{new}]"',
-    )
+    accept_older(call)
     if not call.has("hide-header"):
         call.layout(", ".join(["time, threadId" if call.has("show-detailed-stats") else "start.time, end.time", *_COLUMNS]))
     properties = {
@@ -65,6 +75,26 @@ def run(call: ToolCall) -> int:
     return stop.status
 
 
+def accept_older(call: ToolCall) -> None:
+    """Require the number of records, under either name, and accept the earlier name of ``--command-config``."""
+    call.one_of("messages", "num-records")
+    options.accept_older(
+        call,
+        {"messages": "num-records", "consumer.config": "command-config"},
+        notice="Warning: --{old} is deprecated. Use --{new} instead.",
+        conflict='Option "[{old}]" can\'t be used with option "[{new}]"',
+    )
+
+
+def reporting_of(call: ToolCall) -> tuple[float, str]:
+    """The seconds between two reports, and the pattern of their times."""
+    if (interval_ms := call.number("reporting-interval", 5000, bits=64)) <= 0:
+        raise ToolError("Reporting interval must be greater than 0.")
+    pattern = call.text("date-format", DATE_FORMAT)
+    format_date(pattern, time.time())
+    return interval_ms / 1000, pattern
+
+
 class _Reading(NamedTuple):
     """The totals at a moment."""
 
@@ -79,11 +109,7 @@ class _Measurement:
         self._call = call
         self._receiver = receiver
         self._is_detailed = call.has("show-detailed-stats")
-        self._interval_s = call.number("reporting-interval", 5000, bits=64) / 1000
-        if self._interval_s <= 0:
-            raise ToolError("Reporting interval must be greater than 0.")
-        self._date_format = call.text("date-format", DATE_FORMAT)
-        format_date(self._date_format, time.time())
+        self._interval_s, self._date_format = reporting_of(call)
         self._assigned = 0
         self._unassigned_since, self._joining_s = time.time(), 0.0
         receiver.on_assigned = lambda partitions: self._rebalanced(partitions, 1)
@@ -104,10 +130,7 @@ class _Measurement:
                 if records >= wanted:
                     break
             elif (now - received_at) * 1000 > timeout_ms:
-                call.print(
-                    f"WARNING: Exiting before consuming the expected number of records: timeout ({timeout_ms} ms) exceeded. "
-                    "You can use the --timeout option to increase the timeout."
-                )
+                call.print(TOO_FEW.format(timeout_ms=timeout_ms))
                 call.hint(f"Only {records} records came, and the rates include the wait." if records else self._receiver.why_nothing())
                 break
             else:
@@ -166,21 +189,12 @@ COMMAND: Final = ToolCommand(
         options.BROKERS._replace(required=True),
         options.TOPIC_TO_READ,
         options.INCLUDE,
-        _NUM_RECORDS,
         Option("group", "The group to join; a new one by default.", "GROUP"),
         Option("from-latest", "Begin at the end where the group has no offset."),
-        Option("timeout", "End when no record has come for so long (10000).", "[MS]"),
         Option("fetch-size", "max.partition.fetch.bytes (1048576).", "BYTES"),
         Option("socket-buffer-size", "receive.buffer.bytes (2097152).", "BYTES"),
         Option("show-detailed-stats", "Print a line for each interval, instead of one at the end."),
-        options.REPORTING_INTERVAL,
-        Option("date-format", f"A pattern of Java's SimpleDateFormat ({DATE_FORMAT}).", "PATTERN"),
-        Option("hide-header", "Leave out the titles of the columns."),
-        options.PRINT_METRICS,
-        COMMAND_CONFIG,
-        options.COMMAND_PROPERTY,
-        options.older("consumer.config", COMMAND_CONFIG),
-        options.older("messages", _NUM_RECORDS),
+        *MEASURING_OPTIONS,
         Option("threads", "Has no effect, as in Kafka 3.", "N", aliases=("num-fetch-threads",)),
     ],
     run,

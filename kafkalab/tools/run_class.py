@@ -23,6 +23,7 @@ CLASSES: Final[Mapping[str, str]] = {
     "ConnectStandalone": "connect-standalone",
     "ConsoleConsumer": "console-consumer",
     "ConsoleProducer": "console-producer",
+    "ConsoleShareConsumer": "console-share-consumer",
     "ConsumerGroupCommand": "consumer-groups",
     "ConsumerPerformance": "consumer-perf-test",
     "DelegationTokenCommand": "delegation-tokens",
@@ -39,6 +40,7 @@ CLASSES: Final[Mapping[str, str]] = {
     "ProducerPerformance": "producer-perf-test",
     "QuorumPeerMain": "zookeeper-server-start",
     "ReassignPartitionsCommand": "reassign-partitions",
+    "ShareConsumerPerformance": "share-consumer-perf-test",
     "ShareGroupCommand": "share-groups",
     "StorageTool": "storage",
     "StreamsGroupCommand": "streams-groups",
@@ -46,6 +48,7 @@ CLASSES: Final[Mapping[str, str]] = {
     "TransactionsCommand": "transactions",
     "VerifiableConsumer": "verifiable-consumer",
     "VerifiableProducer": "verifiable-producer",
+    "VerifiableShareConsumer": "verifiable-share-consumer",
     "ZooKeeperMain": "zookeeper-shell",
 }
 """Tools by the simple names of their classes, which have stayed while Kafka moved them from package to package."""

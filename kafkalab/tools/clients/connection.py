@@ -15,6 +15,7 @@ from kafkalab.engine.client.metadata import parse_bootstrap_servers
 from kafkalab.engine.client.security import NEEDS_AUTHORITY
 from kafkalab.engine.common.endpoints import address_text
 from kafkalab.engine.common.errors import Errors
+from kafkalab.tools.clients.measuring import print_metrics
 from kafkalab.tools.clients.settings import Settings
 from kafkalab.tools.frame.call import ToolCall
 from kafkalab.tools.frame.errors import CONFIG_EXCEPTION, SLOWED_BY_QUOTA, ToolError, UsageError, as_tool_error, did_you_mean, refusal
@@ -152,11 +153,7 @@ class ClientHandle:
             totals["consumer-fetch-manager-metrics:records-consumed"] = counters["rxmsgs"]
             totals["consumer-fetch-manager-metrics:bytes-consumed"] = counters["rxmsg_bytes"]
             totals["consumer-coordinator-metrics:rebalance"] = counters["cgrp"]["rebalance_cnt"]
-        rows = {f"{name}-total:{{client-id={counters['client_id']}}}": value for name, value in sorted(totals.items())}
-        width = max(map(len, rows))
-        self._call.layout(f"\n{'Metric Name':{width}}   Value")
-        for name, value in rows.items():
-            self._call.print(f"{name:{width}} : {value:.3f}", {"metric": name, "value": value})
+        print_metrics(self._call, counters["client_id"], totals)
 
     def _newest_statistics(self) -> str | None:
         return self._statistics

@@ -1,4 +1,4 @@
-"""What the two verifiable tools share: their lines of JSON, and their older option."""
+"""What the verifiable tools share: their lines of JSON, and their older option."""
 
 from __future__ import annotations
 

@@ -1,18 +1,21 @@
-"""Payloads and percentiles for the tools that measure."""
+"""Payloads, percentiles and counters for the tools that measure."""
 
 from __future__ import annotations
 
 import random
 from collections import Counter
+from collections.abc import Mapping
 from typing import Final
+
+from kafkalab.tools.frame.call import ToolCall
 
 MIB: Final = 1 << 20
 _TO_LETTERS: Final = bytes(ord("A") + byte % 26 for byte in range(256))
 
 
-def random_letters(size: int) -> bytes:
+def random_letters(size: int, chance: random.Random | None = None) -> bytes:
     """Capitals, which compress as well as the payloads of Kafka's tools."""
-    return b"".join(random.randbytes(min(MIB, size - start)) for start in range(0, size, MIB)).translate(_TO_LETTERS)
+    return b"".join((chance or random).randbytes(min(MIB, size - start)) for start in range(0, size, MIB)).translate(_TO_LETTERS)
 
 
 def percentile(counts: Counter[int], share: float) -> int:
@@ -23,3 +26,12 @@ def percentile(counts: Counter[int], share: float) -> int:
         if rank < 0:
             return value
     return 0
+
+
+def print_metrics(call: ToolCall, client_id: str, totals: Mapping[str, float]) -> None:
+    """Print a client's counters as Java's tools do."""
+    rows = {f"{name}-total:{{client-id={client_id}}}": value for name, value in sorted(totals.items())}
+    width = max(map(len, rows))
+    call.layout(f"\n{'Metric Name':{width}}   Value")
+    for name, value in rows.items():
+        call.print(f"{name:{width}} : {value:.3f}", {"metric": name, "value": value})

@@ -6,7 +6,7 @@ import random
 import re
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import closing
 from itertools import islice
 from typing import Any, Final
@@ -24,8 +24,20 @@ from kafkalab.tools.frame.errors import ToolError, UsageError
 from kafkalab.tools.frame.java import hash_order
 from kafkalab.tools.frame.options import COMMAND_CONFIG, Option
 
-_FORMATTER_PROPERTY: Final = Option("formatter-property", f"How a record is printed: {', '.join(PROPERTIES)}.", "KEY=VALUE")
-_OLDER: Final = {"consumer-property": options.COMMAND_PROPERTY, "consumer.config": COMMAND_CONFIG, "property": _FORMATTER_PROPERTY}
+FORMATTER_PROPERTY: Final = Option("formatter-property", f"How a record is printed: {', '.join(PROPERTIES)}.", "KEY=VALUE")
+PRINTING_OPTIONS: Final = (
+    Option("max-messages", "End after so many records.", "N"),
+    Option("timeout-ms", "End when no record has come for so long.", "MS"),
+    Option("formatter", "One of Kafka's formatters, with or without its package.", "CLASS", choices=FORMATTERS),
+    FORMATTER_PROPERTY,
+    Option("formatter-config", "A properties file for the formatter.", "FILE"),
+    Option("key-deserializer", "One of Kafka's deserializers for keys, such as LongDeserializer.", "CLASS"),
+    Option("value-deserializer", "The same for values.", "CLASS"),
+    Option("enable-systest-events", "Print shutdown_complete at the end."),
+    COMMAND_CONFIG,
+    options.COMMAND_PROPERTY,
+)
+_OLDER: Final = {"consumer-property": options.COMMAND_PROPERTY, "consumer.config": COMMAND_CONFIG, "property": FORMATTER_PROPERTY}
 _ENDS: Final = {"earliest": OFFSET_BEGINNING, "latest": OFFSET_END}
 
 
@@ -33,15 +45,9 @@ def run(call: ToolCall) -> int:
     call.one_of("topic", "include")
     start = _start(call)
     call.require("bootstrap-server")
-    options.accept_older(
-        call,
-        {old: option.name for old, option in _OLDER.items()},
-        notice="Option --{old} is " + options.WILL_BE_REMOVED,
-        conflict="Options --{old} and --{new} cannot be specified together.",
-    )
+    accept_older(call, _OLDER)
     properties = _properties(call)
-    classes = {name.replace("-", "."): call.text(name, "") for name in call.which("key-deserializer", "value-deserializer")}
-    formatter = find_formatter(call, {**options.file_properties(call, "formatter-config"), **classes, **call.pairs("formatter-property")})
+    formatter = formatter_of(call)
     limit, timeout_ms = call.number("max-messages", -1), call.number("timeout-ms", -1, bits=64)
     with Stop() as stop, closing(Receiver(call, properties, stop)) as receiver:
         messages = islice(_messages(call, receiver, start, timeout_ms), None if limit == -1 else max(0, limit))
@@ -70,20 +76,49 @@ def _start(call: ToolCall) -> tuple[int, int] | None:
     return partition, int(text)
 
 
-def _properties(call: ToolCall) -> dict[str, str]:
+def accept_older(call: ToolCall, older: Mapping[str, Option]) -> None:
+    """Give options their new names, in the words of both console consumers."""
+    options.accept_older(
+        call,
+        {old: option.name for old, option in older.items()},
+        notice="Option --{old} is " + options.WILL_BE_REMOVED,
+        conflict="Options --{old} and --{new} cannot be specified together.",
+    )
+
+
+def formatter_of(call: ToolCall) -> Formatter:
+    """The formatter with all that the options say of it."""
+    classes = {name.replace("-", "."): call.text(name, "") for name in call.which("key-deserializer", "value-deserializer")}
+    return find_formatter(call, {**options.file_properties(call, "formatter-config"), **classes, **call.pairs("formatter-property")})
+
+
+def group_of(call: ToolCall, file_option: str) -> str | None:
+    """The group that the options and properties agree on. Kafka's message has the earlier name of the option for a file."""
     given = call.pairs("command-property")
     groups = hash_order(one for one in (call.text("group"), call.command_config.get("group.id"), given.get("group.id")) if one is not None)
     if len(groups) > 1:
         raise UsageError(
             "The group ids provided in different places (directly using '--group', via '--consumer-property', or via "
-            f"'--consumer.config') do not match. Detected group ids: {', '.join(map(repr, groups))}"
+            f"'--{file_option}') do not match. Detected group ids: {', '.join(map(repr, groups))}"
         )
-    if groups and call.has("partition"):
+    return groups[0] if groups else None
+
+
+def check_idle(since: float, timeout_ms: int) -> None:
+    """Raise the failure with which ``--timeout-ms`` ends a consumer, once that time has passed."""
+    if 0 <= timeout_ms < (time.monotonic() - since) * 1000:
+        hint = f"No record came for {timeout_ms} ms: this is how --timeout-ms ends the consumer."
+        raise ToolError("", exception="org.apache.kafka.common.errors.TimeoutException", hint=hint)
+
+
+def _properties(call: ToolCall) -> dict[str, str]:
+    group = group_of(call, "consumer.config")
+    if group is not None and call.has("partition"):
         raise UsageError("Options group and partition cannot be specified together.")
     properties = {
         "client.id": "console-consumer",
-        "group.id": groups[0] if groups else f"console-consumer-{random.randrange(100_000)}",
-        "enable.auto.commit": str(bool(groups)),
+        "group.id": f"console-consumer-{random.randrange(100_000)}" if group is None else group,
+        "enable.auto.commit": str(group is not None),
         "auto.offset.reset": "earliest" if call.has("from-beginning") else "latest",
         **call.properties,
     }
@@ -105,9 +140,8 @@ def _messages(call: ToolCall, receiver: Receiver, start: tuple[int, int] | None,
             elif idle_since is None:
                 sys.stdout.buffer.flush()
                 idle_since = time.monotonic()
-            elif 0 <= timeout_ms < (time.monotonic() - idle_since) * 1000:
-                hint = f"No record came for {timeout_ms} ms: this is how --timeout-ms ends the consumer."
-                raise ToolError("", exception="org.apache.kafka.common.errors.TimeoutException", hint=hint)
+            else:
+                check_idle(idle_since, timeout_ms)
     except ToolError as e:
         log_error(call, "Error processing message, terminating consumer process:", e)
 
@@ -139,18 +173,9 @@ COMMAND: Final = ToolCommand(
         Option("group", "Read in this group, and commit offsets.", "GROUP"),
         Option("partition", "Read only this partition, without a group.", "N"),
         Option("offset", "Where --partition begins: a number, earliest or latest.", "OFFSET"),
-        Option("max-messages", "End after so many records.", "N"),
-        Option("timeout-ms", "End when no record has come for so long.", "MS"),
         Option("isolation-level", "Whether to see open and aborted transactions.", "LEVEL", choices=("read_uncommitted", "read_committed")),
-        Option("formatter", "One of Kafka's formatters, with or without its package.", "CLASS", choices=FORMATTERS),
-        _FORMATTER_PROPERTY,
-        Option("formatter-config", "A properties file for the formatter.", "FILE"),
-        Option("key-deserializer", "One of Kafka's deserializers for keys, such as LongDeserializer.", "CLASS"),
-        Option("value-deserializer", "The same for values.", "CLASS"),
         Option("skip-message-on-error", "Go on after a record that cannot be formatted."),
-        Option("enable-systest-events", "Print shutdown_complete at the end."),
-        COMMAND_CONFIG,
-        options.COMMAND_PROPERTY,
+        *PRINTING_OPTIONS,
         *(options.older(old, option) for old, option in _OLDER.items()),
         Option("new-consumer", "Has no effect; Kafka 0.10 needed it."),
     ],

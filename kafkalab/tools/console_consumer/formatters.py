@@ -81,8 +81,8 @@ def _default_formatter(properties: Mapping[str, str], deserializers: Mapping[str
         "timestamp": timestamp,
         "partition": lambda message: b"Partition:%d" % message.partition(),
         "offset": lambda message: b"Offset:%d" % message.offset(),
-        # Kafka's console consumer passes neither of these to its formatter.
-        "delivery": lambda message: b"Delivery:NOT_PRESENT",
+        "delivery": lambda message: f"Delivery:{message.delivery_count() or 'NOT_PRESENT'}".encode(),
+        # Kafka's console consumers do not pass it to their formatter.
         "epoch": lambda message: b"Epoch:NOT_PRESENT",
         "headers": headers,
         "key": lambda message: content("key", message.key()),
@@ -114,6 +114,7 @@ def _json_formatter(deserializers: Mapping[str, Deserialize | None]) -> Formatte
             "timestamp": time_ms,
             "timestamp_type": _TIMESTAMP_TYPES[kind],
             "leader_epoch": message.leader_epoch(),
+            **({"delivery_count": count} if (count := message.delivery_count()) else {}),
             **content("key", "key", message.key()),
             **content("value", "value", message.value()),
             "headers": [{"key": name, **content("value", "headers", data)} for name, data in _headers(message)],

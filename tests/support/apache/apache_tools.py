@@ -11,7 +11,7 @@ from pathlib import Path
 from types import MappingProxyType, TracebackType
 from typing import Final, Self
 
-from tests.support.apache.apache_kafka import classpath
+from tests.support.apache.apache_kafka import VERSION, classpath
 
 TIMEOUT_S: Final = 120.0
 _SOURCE: Final = Path(__file__).with_name("java") / "Tools.java"
@@ -22,7 +22,7 @@ MAIN_CLASSES: Final[Mapping[str, str]] = MappingProxyType(
         "broker-api-versions": _TOOLS + "BrokerApiVersionsCommand",
         "client-metrics": _TOOLS + "ClientMetricsCommand",
         "cluster": _TOOLS + "ClusterTool",
-        "configs": "kafka.admin.ConfigCommand",
+        "configs": _TOOLS + "ConfigCommand" if VERSION >= "4.4" else "kafka.admin.ConfigCommand",
         "console-consumer": _TOOLS + "consumer.ConsoleConsumer",
         "console-producer": _TOOLS + "ConsoleProducer",
         "consumer-groups": _TOOLS + "consumer.group.ConsumerGroupCommand",
@@ -47,6 +47,9 @@ MAIN_CLASSES: Final[Mapping[str, str]] = MappingProxyType(
         "topics": _TOOLS + "TopicCommand",
         "transactions": _TOOLS + "TransactionsCommand",
         "verifiable-consumer": _TOOLS + "VerifiableConsumer",
+        "console-share-consumer": _TOOLS + "consumer.ConsoleShareConsumer",
+        "share-consumer-perf-test": _TOOLS + "ShareConsumerPerformance",
+        "verifiable-share-consumer": _TOOLS + "VerifiableShareConsumer",
         "verifiable-producer": _TOOLS + "VerifiableProducer",
     }
 )
