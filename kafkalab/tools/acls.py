@@ -185,8 +185,8 @@ def _why_without_effect(acl: Acl) -> str | None:
         return "Only a literal * by itself is a wildcard. For a prefix, leave * out and add --resource-pattern-type prefixed."
     if acl.principal.lower().startswith("user:") and not acl.principal.startswith("User:"):
         return f"Principals are compared by case: a client is User:{acl.principal[5:]}."
-    if acl.host != WILDCARD and ":" not in acl.host and not acl.host.replace(".", "").isdigit():
-        return f"Kafka 4.3 compares hosts with the client's IP address as text, so {acl.host} matches no client."
+    if acl.host != WILDCARD and ":" not in acl.host and not acl.host.replace(".", "").replace("/", "").isdigit():
+        return f"Kafka compares hosts with the client's IP address, so {acl.host} matches no client."
     return None
 
 

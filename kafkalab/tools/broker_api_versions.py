@@ -27,14 +27,14 @@ _REQUEST_VERSION: Final = 3
 
 
 def _api(key: int, served: Any) -> tuple[str, dict[str, object]]:
-    """The line and the data of an API. The usable version is the highest that Kafka 4.3's Java client has too."""
-    schema = api_key_map.get(key)
-    name = schema.title().replace("_", "") if schema else _ZOOKEEPER_APIS.get(key, "UNKNOWN")
+    """The line and the data of an API. The usable version is the highest that Kafka 4.4's Java client has too."""
+    schema, spec = api_key_map.get(key), None if key in _ZOOKEEPER_APIS else API_SPECS.get(key)
+    name = spec.name if spec else schema.title().replace("_", "") if schema else _ZOOKEEPER_APIS.get(key, "UNKNOWN")
     low, high = (served.min_version, served.max_version) if served else (None, None)
     text = "UNSUPPORTED" if served is None else str(low) if low == high else f"{low} to {high}"
     usable = None
     if served and name != "UNKNOWN":
-        versions = list(schema_name_map[schema]) if schema else [-1]
+        versions = [*(schema_name_map[schema] if schema else [-1]), *([spec.max_version] if spec else [])]
         usable = max((one for one in versions if served.min_version <= one <= served.max_version), default=None)
         age = "new" if max(versions) < served.min_version else "old"
         text += f" [unusable: node too {age}]" if usable is None else f" [usable: {usable}]"
@@ -49,7 +49,8 @@ def _node_hash(broker: BrokerMetadata) -> int:
     return code
 
 
-def _print_broker(call: ToolCall, broker: BrokerMetadata) -> bool:
+def print_versions(call: ToolCall, broker: BrokerMetadata) -> bool:
+    """Print the versions of a broker or controller, and return whether it responded."""
     host, port = broker.address
     title = f"{host}:{port} (id: {broker.node_id} rack: {show(broker.rack)} isFenced: false) -> "
     data = {"broker": broker.node_id, "host": host, "port": port, "rack": broker.rack}
@@ -62,7 +63,10 @@ def _print_broker(call: ToolCall, broker: BrokerMetadata) -> bool:
         return False
     served = {one.api_key: one for one in response.api_keys}
     only_on_controllers = {spec.key for spec in API_SPECS.values() if spec.on_controller and not spec.on_broker}
-    apis = dict(_api(key, served.get(key)) for key in sorted(api_key_map.keys() - only_on_controllers | served.keys()))
+    apis = dict(
+        _api(key, served.get(key))
+        for key in sorted((api_key_map.keys() | API_SPECS.keys()) - only_on_controllers - _ZOOKEEPER_APIS.keys() | served.keys())
+    )
     call.print(title + "(\n\t" + ",\n\t".join(apis) + "\n)", {**data, "apis": list(apis.values()), "error": None})
     return True
 
@@ -73,7 +77,7 @@ def _run(call: ToolCall) -> int:
     while not (brokers := call.client.metadata(()).brokers):
         call.progress("Waiting for a broker to enter service")
         call.client.pause(0.05)
-    return lenient_status(call, [one for one in hash_order(brokers.values(), _node_hash) if not _print_broker(call, one)])
+    return lenient_status(call, [one for one in hash_order(brokers.values(), _node_hash) if not print_versions(call, one)])
 
 
 COMMAND: Final = ToolCommand(

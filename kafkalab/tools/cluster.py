@@ -1,4 +1,4 @@
-"""``kafka-cluster.sh``: the cluster's id, the endpoints of its nodes, and the removal of a broker."""
+"""``kafka-cluster.sh``: the cluster's id, the endpoints and API versions of its nodes, and the removal of a node."""
 
 from __future__ import annotations
 
@@ -51,6 +51,28 @@ def _unregister(call: ToolCall) -> None:
     call.print(f"Broker {broker} is no longer registered.", {"id": broker, "unregistered": True}, style="good")
 
 
+def _unregister_controller(call: ToolCall) -> None:
+    node_id = call.number("id", 0)
+    try:
+        response = _connect(call).ask_controller(ApiKey.UNREGISTER_CONTROLLER, {"controller_id": node_id})
+    except Unsupported:
+        response = None
+    if response is None or response.error_code == Errors.UNSUPPORTED_VERSION:
+        call.print("The target cluster does not support the controller unregistration API.")
+        call.hint("It needs metadata.version 4.4-IV2; kafka-features.sh describe shows the cluster's.")
+        return
+    check(response.error_code, response.error_message)
+    call.print(f"Controller {node_id} is no longer registered.", {"id": node_id, "unregistered": True}, style="good")
+
+
+def _api_versions(call: ToolCall) -> None:
+    from kafkalab.tools.broker_api_versions import print_versions
+
+    client = _connect(call)
+    for _, node in sorted(client.retry(lambda: client.metadata(())).brokers.items()):
+        print_versions(call, node)
+
+
 def _list_endpoints(call: ToolCall) -> None:
     client, of_controllers, with_fenced = _connect(call), call.has("bootstrap-controller"), call.has("include-fenced-brokers")
     if of_controllers and with_fenced:
@@ -93,6 +115,12 @@ COMMAND: Final = ToolCommand(
         "unregister": ToolCommand(
             [Option("id", "The broker.", "ID", aliases=("i",), required=True)], _unregister, "Remove a stopped broker from the metadata."
         ),
+        "unregister-controller": ToolCommand(
+            [Option("id", "The controller.", "ID", aliases=("i",), required=True)],
+            _unregister_controller,
+            "Remove a stopped controller from the metadata.",
+        ),
+        "api-versions": ToolCommand([], _api_versions, "Print the versions of each API at the brokers, or at the controllers."),
         "list-endpoints": ToolCommand(
             [Option("include-fenced-brokers", "Also brokers that are registered but not in service.")],
             _list_endpoints,

@@ -19,7 +19,7 @@ from kafkalab.tools.frame.parser import check_complete, parse
 from kafkalab.tools.table import TOOLS, load, script_of
 from kafkalab.version import __version__
 
-KAFKA_VERSION: Final = "4.3.1"
+KAFKA_VERSION: Final = "4.4.0"
 EXIT_INTERRUPTED: Final = 130
 
 

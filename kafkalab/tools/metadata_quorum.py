@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from kafkalab.engine.client.errors import BrokerError, TimedOut, Unreachable
+from kafkalab.engine.client.errors import BrokerError, ClientError, TimedOut, Unreachable
 from kafkalab.engine.client.partition_requests import checked
 from kafkalab.engine.client.quorum import describe_quorum
 from kafkalab.engine.common.endpoints import address_text
@@ -19,7 +19,7 @@ from kafkalab.engine.common.ids import uuid_from_text, uuid_to_text
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.command import ToolCommand
-from kafkalab.tools.frame.errors import ToolError, refusal
+from kafkalab.tools.frame.errors import ToolError, as_tool_error, refusal
 from kafkalab.tools.frame.java import parse_int, split
 from kafkalab.tools.frame.options import BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, Option
 
@@ -194,9 +194,23 @@ def _remove(call: ToolCall) -> None:
         directory_id = uuid_from_text(text)
     except ValueError as e:
         raise ToolError(f"Failed to parse --controller-directory-id: {text} is not 22 characters of base64", hint=_VOTERS_HINT) from e
-    data = _change_voters(call, ApiKey.REMOVE_RAFT_VOTER, node_id, directory_id)
+    by_hand = f"To unregister the controller from the cluster, run `kafka-cluster.sh unregister-controller --id {node_id}`."
+    try:
+        data = _change_voters(call, ApiKey.REMOVE_RAFT_VOTER, node_id, directory_id)
+    except ToolError as e:
+        if call.has("unregister") and e.error in (Errors.UNSUPPORTED_VERSION, Errors.VOTER_NOT_FOUND):
+            raise ToolError(f"Failed to remove KRaft voter {node_id}: {e.message}. {by_hand}") from e
+        raise
     done = "DRY RUN of removing" if call.has("dry-run") else "Removed"
     call.print(f"{done}  KRaft controller {node_id} with directory id {data['directory_id']}", data)
+    if call.has("unregister"):
+        try:
+            if not call.has("dry-run"):
+                checked(call.client.ask_controller(ApiKey.UNREGISTER_CONTROLLER, {"controller_id": node_id}))
+        except ClientError as e:
+            raise ToolError(f"Failed to unregister controller {node_id}: {as_tool_error(e).message}. {by_hand}") from e
+        done = "DRY RUN of unregistering" if call.has("dry-run") else "Unregistered"
+        call.print(f"{done} KRaft controller {node_id}", {**data, "unregistered": True})
 
 
 _DRY_RUN: Final = Option("dry-run", "Only show what would be done.")
@@ -218,6 +232,7 @@ COMMAND: Final = ToolCommand(
             [
                 Option("controller-id", "The node id of the voter.", "ID", aliases=("i",), required=True),
                 Option("controller-directory-id", "Its directory id, as describe shows it.", "ID", aliases=("d",), required=True),
+                Option("unregister", "Also remove its registration. Stop it first, or it registers again."),
                 _DRY_RUN,
             ],
             _remove,

@@ -35,7 +35,8 @@ _PERCENTILES: Final = ("50", "95", "99", "99.9")
 
 def run(call: ToolCall) -> int:
     count, warmup, throughput = _check(call)
-    payloads = _payloads(call, count)
+    chance = random.Random(call.number("random-seed", 0, bits=64))
+    keys, payloads = _keys(call, chance), _payloads(call, count, chance)
     properties = _properties(call)
     transaction_s = call.number("transaction-duration-ms", 3000, bits=64) / 1000 if "transactional.id" in properties else None
     with Stop() as stop, translated_errors():
@@ -48,14 +49,14 @@ def run(call: ToolCall) -> int:
             call.print(f"Warmup first {warmup} records. Steady state results will print after the complete test summary.")
         meter = _Meter(call)
         period, commit_at = meter.periods[0], None
-        for index, payload in zip(sender.paced(count, throughput), payloads, strict=False):
+        for index, key, payload in zip(sender.paced(count, throughput), keys, payloads, strict=False):
             now = time.perf_counter()
             if index and index == warmup:
                 meter.periods.append(period := _Period())
             if transaction_s and commit_at is None:
                 sender.client.begin_transaction()
                 commit_at = now + transaction_s
-            sender.send(None, payload, partial(meter.delivered, period, now))
+            sender.send(key, payload, partial(meter.delivered, period, now))
             if commit_at is not None and now >= commit_at:
                 sender.client.commit_transaction(block_s)
                 commit_at = None
@@ -101,9 +102,22 @@ def _properties(call: ToolCall) -> dict[str, str]:
     return properties
 
 
-def _payloads(call: ToolCall, count: int) -> Iterator[bytes]:
+def _keys(call: ToolCall, chance: random.Random) -> Iterator[bytes | None]:
+    size, distribution = call.number("record-key-range"), call.text("key-distribution", "none")
+    if size is None:
+        if distribution != "none":
+            raise UsageError("--record-key-range is required when --key-distribution is 'range' or 'random'.")
+        return itertools.repeat(None)
+    if size <= 0:
+        raise UsageError("--record-key-range should be greater than zero.")
+    if distribution == "none":
+        raise UsageError("--key-distribution must be 'range' or 'random' when --record-key-range is specified.")
+    return (b"%d" % (index % size if distribution == "range" else chance.randrange(size)) for index in itertools.count())
+
+
+def _payloads(call: ToolCall, count: int, chance: random.Random) -> Iterator[bytes]:
     if size := call.number("record-size"):
-        pool = random_letters(size * min(count, POOL_BYTES // size + 1))
+        pool = random_letters(size * min(count, POOL_BYTES // size + 1), chance)
         return itertools.cycle(pool[start : start + size] for start in range(0, len(pool), size))
     if call.has("payload-monotonic"):
         return (b"%d" % index for index in itertools.count())
@@ -120,7 +134,7 @@ def _payloads(call: ToolCall, count: int) -> Iterator[bytes]:
     if not payloads:
         raise ToolError("File does not exist or empty file provided.", exception=ILLEGAL_ARGUMENT)
     call.print(f"Number of records read: {len(payloads)}")
-    return map(random.choice, itertools.repeat(payloads))
+    return map(chance.choice, itertools.repeat(payloads))
 
 
 class _Period:
@@ -205,6 +219,9 @@ COMMAND: Final = ToolCommand(
         Option("payload-file", "Values are random lines of this file.", "FILE"),
         Option("payload-delimiter", "What separates the values in the file, instead of line ends.", "REGEX"),
         Option("payload-monotonic", "Values are the numbers from 0."),
+        Option("key-distribution", "No keys, numbers in turn, or random numbers (none).", "KIND", choices=("none", "range", "random")),
+        Option("record-key-range", "Keys are the numbers from 0 to N - 1.", "N"),
+        Option("random-seed", "The same seed gives the same random keys and values (0).", "SEED"),
         Option("warmup-records", "Also report figures without the first N records.", "N"),
         Option("transactional-id", "Write in transactions, with this id.", "ID"),
         Option("transaction-duration-ms", "Write in transactions, and commit this often (3000).", "MS"),

@@ -123,6 +123,7 @@ COMMAND: Final = ToolCommand(
         Option("session-timeout", "session.timeout.ms, with the classic protocol.", "MS"),
         Option("reset-policy", "Where to begin without an offset (earliest).", "POLICY", choices=("earliest", "latest", "none")),
         Option("max-messages", "End after so many records; -1 is never.", "N"),
+        Option("close-timeout", "The longest wait for the last commit and for leaving the group (30000).", "MS"),
         Option("enable-autocommit", "Commit in the background, instead of after each batch."),
         Option("verbose", "Report every record."),
         COMMAND_CONFIG,

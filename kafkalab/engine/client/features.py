@@ -1,12 +1,17 @@
-"""The feature levels of a cluster (KIP-584), as ApiVersions reports them."""
+"""The feature levels of a cluster (KIP-584), as ApiVersions reports them, and their upgrade."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from kafkalab.engine.client.errors import check
-from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.client.errors import BrokerError, check
+from kafkalab.engine.client.quorum import ask_controller, upgrade_body
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, levels_to_raise
 from kafkalab.engine.common.metadata_versions import metadata_version
+from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.version import __version__
 
 if TYPE_CHECKING:
@@ -35,3 +40,27 @@ def features_of(response: ApiVersionsResponse) -> list[Feature]:
     check(response.error_code)
     finalized = {one.name: one.max_version_level for one in response.finalized_features}
     return sorted(Feature(one.name, one.min_version, one.max_version, finalized.get(one.name, 0)) for one in response.supported_features)
+
+
+def describe_features(client: KafkaClient, node_id: int | None = None) -> list[Feature]:
+    """The features as one broker, or any, knows them."""
+    return client.retry(lambda: features_of(client.send(node_id, ApiKey.API_VERSIONS, API_VERSIONS_BODY)))
+
+
+def upgrade_of(features: Iterable[Feature]) -> dict[str, int]:
+    """The levels that an upgrade would finalize."""
+    return levels_to_raise({one.name: one.level for one in features})
+
+
+def upgrade_features(client: KafkaClient) -> dict[str, int]:
+    """Finalize the levels of a new cluster, all or none, wait until the brokers have them, and return those that were lower."""
+
+    def confirm() -> None:
+        for node_id in client.metadata(()).brokers:
+            if upgrade_of(features_of(client.send(node_id, ApiKey.API_VERSIONS, API_VERSIONS_BODY))):
+                raise BrokerError(Errors.REQUEST_TIMED_OUT, f"Broker {node_id} still has the earlier levels.")
+
+    if levels := upgrade_of(describe_features(client)):
+        ask_controller(client, ApiKey.UPDATE_FEATURES, upgrade_body(client, levels))
+        client.retry(confirm)
+    return levels

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.client import KafkaClient
@@ -51,12 +52,17 @@ def describe_quorum(client: KafkaClient) -> tuple[DescribeQuorumResponse.Partiti
     return client.retry(attempt)
 
 
+def upgrade_body(client: KafkaClient, levels: Mapping[str, int]) -> UpdateFeaturesRequest.Body:
+    """The request that raises features to these levels."""
+    return {
+        "timeout": client.broker_timeout_ms,
+        "feature_updates": [{"feature": name, "max_version_level": level, "upgrade_type": _UPGRADE} for name, level in levels.items()],
+    }
+
+
 def let_voters_change(client: KafkaClient) -> None:
     """Raise kraft.version to 1 if it is 0. This is retried, as voters take some seconds to report that they support it."""
-    body: UpdateFeaturesRequest.Body = {
-        "timeout": client.broker_timeout_ms,
-        "feature_updates": [{"feature": KRAFT_VERSION_FEATURE, "max_version_level": 1, "upgrade_type": _UPGRADE}],
-    }
+    body = upgrade_body(client, {KRAFT_VERSION_FEATURE: 1})
     deadline = time.monotonic() + client.timeout_s
     while True:
         try:
@@ -99,3 +105,12 @@ def remove_voter(client: KafkaClient, node_id: int) -> None:
         raise VoterError(translatable("It is the only voter. Add another controller first."))
     body: RemoveRaftVoterRequest.Body = {"cluster_id": None, "voter_id": node_id, "voter_directory_id": voters[node_id]}
     ask_controller(client, ApiKey.REMOVE_RAFT_VOTER, body, done=Errors.VOTER_NOT_FOUND)
+
+
+def unregister_controller(client: KafkaClient, node_id: int) -> None:
+    """Remove the registration of a stopped controller, if the cluster's metadata.version allows that."""
+    try:
+        ask_controller(client, ApiKey.UNREGISTER_CONTROLLER, {"controller_id": node_id}, done=Errors.CONTROLLER_ID_NOT_REGISTERED)
+    except BrokerError as e:
+        if e.error is not Errors.UNSUPPORTED_VERSION:
+            raise

@@ -462,6 +462,17 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         """Remove a controller from the quorum, stop it if it runs, and forget it."""
         self._remove_controller(node_id, timeout)
 
+    @command("Upgrade the cluster", tip="Raises the feature levels to those of a new cluster. This cannot be undone.")
+    def upgrade(self, timeout: float = QUORUM_TIMEOUT_S) -> dict[str, int]:
+        """Raise the feature levels of an earlier version's folder to those of a new cluster, and return the raised ones.
+
+        It is final: earlier versions of KafkaLab and of Apache Kafka cannot open the folder afterwards.
+        """
+        from kafkalab.engine.client.features import upgrade_features
+
+        with self._admin.task(translatable("Raising the feature levels"), timeout) as client:
+            return upgrade_features(client)
+
 
 COMMANDS: Final[Mapping[str, Command]] = commands_of(ClusterCommands)
 """All commands by name."""

@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Final
 
 from kafkalab.engine.client.connection import preferred_version
 from kafkalab.engine.client.login import ADMIN
-from kafkalab.engine.client.quorum import add_voter, let_voters_change, remove_voter
+from kafkalab.engine.client.quorum import add_voter, let_voters_change, remove_voter, unregister_controller
 from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.client.topics import create_topic, delete_topic, write_first
 from kafkalab.engine.cluster.admin import AdminClient
@@ -575,6 +575,8 @@ class LocalCluster(RecordedCommands, LedgerAccess):
         with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
             remove_voter(client, node_id)
         self._forget(node_id)
+        with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
+            unregister_controller(client, node_id)
 
     def _check_own_quorum(self) -> None:
         if self._planned().zookeepers:

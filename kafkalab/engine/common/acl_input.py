@@ -16,6 +16,7 @@ from kafkalab.engine.common.acls import (
     Permission,
     ResourceType,
     acl_host,
+    host_range,
 )
 from kafkalab.engine.common.texts import translatable
 
@@ -55,12 +56,12 @@ def checked(acl: Acl) -> Acl:
         raise ValueError(
             translatable("A star matches all topics only as the whole name. For a prefix, leave it out and make the ACL prefixed.")
         )
-    if acl.host != WILDCARD:
+    if acl.host != WILDCARD and host_range(acl.host) is None:
         try:
             host = acl_host(str(ip_address(acl.host)))
         except ValueError:
             raise ValueError(
-                translatable("The host must be one IP address, or * for all: Kafka does not match host names or ranges.")
+                translatable("The host must be an IP address, a range such as 10.0.0.0/8, or * for all: Kafka does not match host names.")
             ) from None
         if host != acl.host:
             raise ValueError(translatable("Kafka compares hosts as text. Write this one as {host}.").format(host=host))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from enum import IntEnum
 from functools import lru_cache
-from ipaddress import IPv6Address
+from ipaddress import IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
 from typing import Any, Final, NamedTuple, Self
 
 CLUSTER_NAME: Final = "kafka-cluster"
@@ -101,6 +101,25 @@ def acl_host(host: str) -> str:
     return str(address.ipv4_mapped or ":".join(f"{int(group, 16):x}" for group in address.exploded.split(":")))
 
 
+@lru_cache(maxsize=1_024)
+def host_range(text: str) -> IPv4Network | IPv6Network | None:
+    """The addresses that a host in CIDR notation stands for (KIP-1276); None for any other text."""
+    if not text.partition("/")[2].isdecimal():
+        return None
+    try:
+        return ip_network(text, strict=False)
+    except ValueError:
+        return None
+
+
+def _is_in_range(host: str, text: str) -> bool:
+    addresses = host_range(text)
+    try:
+        return addresses is not None and ip_address(host) in addresses
+    except ValueError:
+        return False
+
+
 class AclAction(NamedTuple):
     """What a client wants to do."""
 
@@ -143,7 +162,7 @@ class Acl(NamedTuple):
 
     def concerns(self, principal: str, host: str, operation: AclOperation) -> bool:
         """Whether the entry applies to an operation of a client. An operation implies others only where it is allowed."""
-        if self.principal not in (principal, EVERY_USER) or self.host not in (host, WILDCARD):
+        if self.principal not in (principal, EVERY_USER) or not (self.host in (host, WILDCARD) or _is_in_range(host, self.host)):
             return False
         if self.operation in (operation, AclOperation.ALL):
             return True

@@ -11,7 +11,7 @@ from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS
 KRAFT_VERSION_FEATURE: Final = "kraft.version"
 METADATA_VERSION_FEATURE: Final = "metadata.version"
 METADATA_VERSION: Final = METADATA_VERSIONS[-1].level
-"""4.3-IV0."""
+"""4.4-IV2."""
 DIRECTORIES_SINCE: Final = 17
 """The first metadata.version at which the metadata says in which log directory a replica is (KIP-858)."""
 SUPPORTED_FEATURES: Final[Mapping[str, tuple[int, int]]] = MappingProxyType(
@@ -20,7 +20,7 @@ SUPPORTED_FEATURES: Final[Mapping[str, tuple[int, int]]] = MappingProxyType(
         "group.version": (0, 1),
         KRAFT_VERSION_FEATURE: (0, 1),
         METADATA_VERSION_FEATURE: (METADATA_VERSIONS[0].level, METADATA_VERSION),
-        "share.version": (0, 1),
+        "share.version": (0, 2),
         "streams.version": (0, 1),
         "transaction.version": (0, 2),
     }
@@ -31,7 +31,7 @@ FINALIZED_AT_FIRST: Final[Mapping[str, int]] = MappingProxyType(
         "eligible.leader.replicas.version": 1,
         "group.version": 1,
         METADATA_VERSION_FEATURE: METADATA_VERSION,
-        "share.version": 1,
+        "share.version": 2,
         "streams.version": 1,
         "transaction.version": 2,
     }
@@ -44,7 +44,7 @@ _DEFAULT_SINCE: Final[Mapping[str, tuple[tuple[int, int], ...]]] = MappingProxyT
         "transaction.version": ((1, 24), (2, 24)),
         "group.version": ((1, 22),),
         "eligible.leader.replicas.version": ((1, 26),),
-        "share.version": ((1, 28),),
+        "share.version": ((1, 28), (2, 31)),
         "streams.version": ((1, 29),),
     }
 )
@@ -71,10 +71,9 @@ def unmet_dependency(feature: str, level: int, levels: Mapping[str, int]) -> str
 
 
 def levels_to_raise(levels: Mapping[str, int]) -> dict[str, int]:
-    """The features that a new cluster with this metadata.version has at a higher level, with that level."""
-    present = levels.get(METADATA_VERSION_FEATURE, 0)
-    usual = {name: default_level(name, present) for name in FINALIZED_AT_FIRST if name != METADATA_VERSION_FEATURE}
-    return {name: level for name, level in usual.items() if levels.get(name, 0) < level}
+    """The features that a new cluster has at a higher level, with that level. Others depend on metadata.version, so it is the first."""
+    names = sorted(FINALIZED_AT_FIRST, key=lambda name: name != METADATA_VERSION_FEATURE)
+    return {name: FINALIZED_AT_FIRST[name] for name in names if levels.get(name, 0) < FINALIZED_AT_FIRST[name]}
 
 
 def upgrade_command(levels: Mapping[str, int], address: str | None = None) -> str:

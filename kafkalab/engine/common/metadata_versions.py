@@ -47,8 +47,11 @@ METADATA_VERSIONS: Final = (
     MetadataVersion(28, "4.2", "IV0", False),
     MetadataVersion(29, "4.2", "IV1", False),
     MetadataVersion(30, "4.3", "IV0", True),
+    MetadataVersion(31, "4.4", "IV0", False),
+    MetadataVersion(32, "4.4", "IV1", True),
+    MetadataVersion(33, "4.4", "IV2", True),
 )
-"""From the lowest level that Kafka 4.3 supports to its newest stable one."""
+"""From the lowest level that Kafka 4.4 supports to its newest stable one."""
 _BY_LEVEL: Final = {version.level: version for version in METADATA_VERSIONS}
 _BY_NAME: Final = {version.release: version for version in METADATA_VERSIONS} | {version.name: version for version in METADATA_VERSIONS}
 

@@ -13,6 +13,8 @@ EPOCH_STAYS_ON_SHRINK_SINCE: Final = 12
 """Below this level, removing a member of the ISR must increment the leader epoch (KAFKA-15021)."""
 CONTROLLERS_REGISTER_SINCE: Final = 15
 CORDONED_DIRECTORIES_SINCE: Final = 30
+HOST_RANGES_SINCE: Final = 32
+CONTROLLERS_UNREGISTER_SINCE: Final = 33
 
 
 def metadata_version_of(image: MetadataImage) -> int:

@@ -9,6 +9,7 @@ from typing import Any, Final, Self
 from kafkalab.engine.common.config import BrokerConfig, topic_config_map
 
 LONG_MAX: Final = 2**63 - 1
+RECORD_BYTES_MAX: Final = 2_147_483_639
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,6 +27,7 @@ class LogConfig:
     flush_ms: int = LONG_MAX
     index_interval_bytes: int = 4096
     max_compaction_lag_ms: int = LONG_MAX
+    max_decompressed_message_bytes: int = RECORD_BYTES_MAX
     max_message_bytes: int = 1_048_588
     message_timestamp_after_max_ms: int = 3_600_000
     message_timestamp_before_max_ms: int = LONG_MAX

@@ -1,8 +1,7 @@
-"""``bootstrap.checkpoint``: the first records of a new cluster's metadata log.
+"""The first records of a new cluster's metadata log: feature levels, and SCRAM credentials that clients need before they can create any.
 
-Formatting writes it to each log directory, in the format of a snapshot (Kafka up to 4.3). It contains the feature
-levels, and SCRAM credentials that clients need before they can create any. The first active controller writes its
-records into the log; after that the file is not used.
+Kafka 4.4 formats them into the metadata log's snapshot at offset 0 (KIP-1170). Earlier releases write ``bootstrap.checkpoint``,
+in the same format, to each log directory. The first active controller writes the records into the log; after that they are not used.
 """
 
 from __future__ import annotations
@@ -12,12 +11,15 @@ from pathlib import Path
 from typing import Final
 
 from kafkalab.engine.common.features import METADATA_VERSION_FEATURE
+from kafkalab.engine.common.ids import METADATA_PARTITION
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord, decode_record, encode_record
 from kafkalab.engine.protocol.primitives import DecodeError
 from kafkalab.engine.raft.snapshot_records import SnapshotContent, snapshot_bytes
+from kafkalab.engine.raft.snapshot_store import SnapshotId
 
 BOOTSTRAP_FILE: Final = "bootstrap.checkpoint"
+BOOTSTRAP_SNAPSHOT_FILE: Final = f"{METADATA_PARTITION}/{SnapshotId(epoch=0, end_offset=0).file_name}"
 
 
 def bootstrap_file_content(records: Sequence[MetadataRecord], *, wall_ms: int) -> bytes:
@@ -26,11 +28,19 @@ def bootstrap_file_content(records: Sequence[MetadataRecord], *, wall_ms: int) -
 
 
 def read_bootstrap_file(storage: Storage, directory: Path) -> list[MetadataRecord] | None:
-    """The records of a directory's file; None if it does not exist.
+    """The records that a directory was formatted with; None if it has neither file.
 
-    :raises StorageError: when it is invalid; the message names the file and the problem.
+    :raises StorageError: when a file is invalid; the message names the file and the problem.
     """
-    path = directory / BOOTSTRAP_FILE
+    path = directory / BOOTSTRAP_SNAPSHOT_FILE
+    # Before 4.4, that snapshot has only the voters of a dynamic quorum.
+    records = _read(storage, path) or _read(storage, path := directory / BOOTSTRAP_FILE)
+    if records is not None and not any(isinstance(one, FeatureLevelRecord) and one.name == METADATA_VERSION_FEATURE for one in records):
+        raise StorageError(f"{path}: it contains no level of {METADATA_VERSION_FEATURE}")
+    return records
+
+
+def _read(storage: Storage, path: Path) -> list[MetadataRecord] | None:
     try:
         if not storage.exists(path):
             return None
@@ -39,9 +49,6 @@ def read_bootstrap_file(storage: Storage, directory: Path) -> list[MetadataRecor
         raise StorageError(f"{path}: {error.strerror or error}") from error
     try:
         content = SnapshotContent(path, lambda position, size: data[position : position + size])
-        records = [decode_record(value) for values in content.values() for value in values]
+        return [decode_record(value) for values in content.values() for value in values]
     except DecodeError as error:
         raise StorageError(f"{path}: {error}") from error
-    if not any(isinstance(record, FeatureLevelRecord) and record.name == METADATA_VERSION_FEATURE for record in records):
-        raise StorageError(f"{path}: it contains no level of {METADATA_VERSION_FEATURE}")
-    return records

@@ -63,7 +63,7 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.CREATE_TOPICS: (2, 7, 5, _BC, True),
     ApiKey.DELETE_TOPICS: (1, 6, 4, _BC, True),
     ApiKey.DELETE_RECORDS: (0, 2, 2, _B, False),
-    # Version 6 is unstable in Kafka 4.3, which does not advertise it either.
+    # Version 6 is unstable in Kafka 4.4, which does not advertise it either.
     ApiKey.INIT_PRODUCER_ID: (0, 5, 2, _B, False),
     ApiKey.OFFSET_FOR_LEADER_EPOCH: (2, 4, 4, _B, False),
     ApiKey.ADD_PARTITIONS_TO_TXN: (0, 5, 3, _B, False),
@@ -137,6 +137,7 @@ _TABLE: Final[Mapping[ApiKey, tuple[int, int, int, tuple[bool, bool], bool]]] = 
     ApiKey.ALTER_SHARE_GROUP_OFFSETS: (0, 0, 0, _B, False),
     ApiKey.DELETE_SHARE_GROUP_OFFSETS: (0, 0, 0, _B, False),
     ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: (0, 0, 0, _B, False),
+    ApiKey.UNREGISTER_CONTROLLER: (0, 0, 0, _BC, True),
 }
 
 # The broker's own handler runs first and forwards a part of the request, or none of it.
@@ -161,6 +162,7 @@ _ONLY_WITH_KRAFT: Final = frozenset(
         ApiKey.DESCRIBE_QUORUM,
         ApiKey.UPDATE_FEATURES,
         ApiKey.UNREGISTER_BROKER,
+        ApiKey.UNREGISTER_CONTROLLER,
         ApiKey.CONSUMER_GROUP_HEARTBEAT,
         ApiKey.CONSUMER_GROUP_DESCRIBE,
         ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,

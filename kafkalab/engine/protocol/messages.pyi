@@ -104,6 +104,7 @@ class ApiKey(int):
     ALTER_SHARE_GROUP_OFFSETS: Api[AlterShareGroupOffsetsRequest.Body, AlterShareGroupOffsetsResponse]
     DELETE_SHARE_GROUP_OFFSETS: Api[DeleteShareGroupOffsetsRequest.Body, DeleteShareGroupOffsetsResponse]
     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE: Api[StreamsGroupTopologyDescriptionUpdateRequest.Body, StreamsGroupTopologyDescriptionUpdateResponse]
+    UNREGISTER_CONTROLLER: Api[UnregisterControllerRequest.Body, UnregisterControllerResponse]
 class ProduceRequest:
     transactional_id: str | None; acks: int; timeout: int; topic_data: tuple[ProduceRequest.TopicData, ...]
     class Body(TypedDict, total=False):
@@ -2148,5 +2149,11 @@ class StreamsGroupTopologyDescriptionUpdateRequest:
             name: str; node_type: int; source_topics: Sequence[str]; sink_topic: str | None; stores: Sequence[str]
             successors: Sequence[str]
 class StreamsGroupTopologyDescriptionUpdateResponse:
+    throttle_time: int; error_code: int; error_message: str | None
+    class Body(TypedDict, total=False): throttle_time: int; error_code: int; error_message: str | None
+class UnregisterControllerRequest:
+    controller_id: int
+    class Body(TypedDict, total=False): controller_id: int
+class UnregisterControllerResponse:
     throttle_time: int; error_code: int; error_message: str | None
     class Body(TypedDict, total=False): throttle_time: int; error_code: int; error_message: str | None

@@ -40,6 +40,7 @@ from kafkalab.engine.protocol.record_parts import (
     record_type_of,
     value_layout,
 )
+from kafkalab.engine.protocol.transactions_topic import TransactionLogValue
 
 Json = Any
 """Dicts, lists, strings, numbers, booleans and None."""
@@ -54,6 +55,9 @@ KRAFT_VOTERS: Final = (VotersRecord,)
 _SUBSCRIPTIONS: Final = (SubscriptionV0, SubscriptionV1, SubscriptionV2, SubscriptionV3)
 _ASSIGNMENTS: Final = (AssignmentV0, AssignmentV1, AssignmentV2, AssignmentV3)
 _CONSUMER_PROTOCOL: Final = "consumer"
+_TRANSACTION_STATES: Final = dict(
+    enumerate(("Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort", "Dead", "PrepareEpochFence"))
+)
 
 
 def decode_message(versions: tuple[Schema, ...], data: bytes, version: int, pos: int = 0) -> dict[str, Json]:
@@ -84,6 +88,8 @@ def decode_coordinator_record(
     version = leading_int16(value)
     content = decode_value(kind, value)
     shown = _message(value_layout(kind, version), content)
+    if isinstance(content, TransactionLogValue):
+        shown["transactionStatus"] = _TRANSACTION_STATES.get(content.transaction_status, str(content.transaction_status))
     if opens_members and isinstance(content, GroupMetadataValue) and content.protocol_type == _CONSUMER_PROTOCOL:
         for member, row in zip(content.members, shown["members"], strict=True):
             row["subscription"] = _versioned(_SUBSCRIPTIONS, member.subscription)

@@ -83,9 +83,9 @@ def _description_update_request() -> Schema:
     )
 
 
-def _description_update_response() -> Schema:
+def _plain_response(name: str) -> Schema:
     return _message(
-        "StreamsGroupTopologyDescriptionUpdateResponse",
+        name,
         _declare("throttle_time", int, "timedelta_i32", 0),
         _declare("error_code", int, "error_code", 0),
         _declare("error_message", str | None, "string"),
@@ -137,6 +137,8 @@ def request_schema(api_key: int, version: int) -> Schema:
         return REQUESTS[api_key]
     if api_key == ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE:
         return _description_update_request()
+    if api_key == ApiKey.UNREGISTER_CONTROLLER:
+        return _message("UnregisterControllerRequest", _declare("controller_id", int, "int32", 0))
     change = _REQUESTS.get((api_key, version))
     return load_request_schema(api_key, version) if change is None else change(request_schema(api_key, version - 1))
 
@@ -149,6 +151,8 @@ def response_schema(api_key: int, version: int) -> Schema:
 
         return RESPONSES[api_key]
     if api_key == ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE:
-        return _description_update_response()
+        return _plain_response("StreamsGroupTopologyDescriptionUpdateResponse")
+    if api_key == ApiKey.UNREGISTER_CONTROLLER:
+        return _plain_response("UnregisterControllerResponse")
     change = _RESPONSES.get((api_key, version))
     return load_response_schema(api_key, version) if change is None else change(response_schema(api_key, version - 1))

@@ -271,6 +271,8 @@ class RecordShape(NamedTuple):
     timestamp: int
     key_bytes: int
     value_bytes: int
+    size_bytes: int
+    """As the record's length field has it."""
 
 
 def shapes_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[RecordShape]:
@@ -406,4 +408,4 @@ def _next_shape(reader: _PieceReader, header: BatchHeader) -> RecordShape:
     if reader.position != end:
         raise malformed("a record does not end where its length says")
     timestamp = header.max_timestamp if header.is_log_append_time else header.base_timestamp + timestamp_delta
-    return RecordShape(header.base_offset + offset_delta, timestamp, *sizes)
+    return RecordShape(header.base_offset + offset_delta, timestamp, sizes[0], sizes[1], length)

@@ -120,7 +120,8 @@ class SignedTokens:
         if issuer and claims.get("iss") != issuer:
             raise _mismatch(user, "issuer", claims.get("iss"), _ISSUER, issuer)
         # A token for some audience is refused by a broker that expects none (RFC 7519, 4.1.3).
-        if (audiences or "aud" in claims) and not any(one in audiences for one in _as_list(claims.get("aud"))):
+        is_checked = audiences or ("aud" in claims and not config.get_boolean("sasl.oauthbearer.allow.unverified.audience"))
+        if is_checked and not any(one in audiences for one in _as_list(claims.get("aud"))):
             raise _mismatch(user, "audience", claims.get("aud"), _AUDIENCE, ",".join(audiences))
         return user, expires_ms
 

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 class ControllerCores:
     """Adds the cores to the loader's publishers, and their listener to the connections.
 
-    :param bootstrap: the records of ``bootstrap.checkpoint``, which the first active controller writes.
+    :param bootstrap: the records that the node was formatted with, which the first active controller writes.
     """
 
     def __init__(

@@ -1,8 +1,8 @@
 """Formats the directories of a node, so that a node of KafkaLab or of Apache Kafka can start on them (KIP-631, KIP-853).
 
-Every directory gets ``meta.properties`` and ``bootstrap.checkpoint``. With a dynamic quorum, the directory of the metadata log
-also gets a first snapshot, which names the initial voters before the log has any record. Directories that are formatted
-already stay as they are.
+Every directory gets ``meta.properties``. A controller's metadata log gets a first snapshot, with the bootstrap records and, in a
+dynamic quorum, the initial voters. For a release before 4.4 the records go to ``bootstrap.checkpoint`` instead, where that release
+looks for them. Directories that are formatted already stay as they are.
 """
 
 from __future__ import annotations
@@ -23,21 +23,20 @@ from kafkalab.engine.common.features import (
     default_level,
     unmet_dependency,
 )
-from kafkalab.engine.common.ids import METADATA_PARTITION, random_uuid
+from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, MetadataVersion, metadata_version
 from kafkalab.engine.log.disk.storage import Storage, StorageError
 from kafkalab.engine.log.files.meta_properties import META_PROPERTIES_FILE, MetaProperties
-from kafkalab.engine.metadata.bootstrap import BOOTSTRAP_FILE, bootstrap_file_content
-from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord, UserScramCredentialRecord
+from kafkalab.engine.metadata.bootstrap import BOOTSTRAP_FILE, BOOTSTRAP_SNAPSHOT_FILE, bootstrap_file_content
+from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord, MetadataRecord, UserScramCredentialRecord, encode_record
 from kafkalab.engine.raft.snapshot_records import snapshot_bytes
-from kafkalab.engine.raft.snapshot_store import SnapshotId
 from kafkalab.engine.raft.voter_history import voters_value
 from kafkalab.engine.raft.voters import VoterSet
 from kafkalab.engine.record.control import ControlType
 from kafkalab.engine.record.quorum_records import encode_kraft_version
 
 SCRAM_SINCE: Final = 11
-BOOTSTRAP_SNAPSHOT: Final = SnapshotId(epoch=0, end_offset=0)
+RECORDS_IN_SNAPSHOT_SINCE: Final = 31
 
 
 class StorageFormatError(Exception):
@@ -72,6 +71,7 @@ class Formatter:
     initial_voters: VoterSet | None = None
     scram: Sequence[UserScramCredentialRecord] = ()
     ignore_formatted: bool = False
+    is_controller: bool = True
 
     def run(self, storage: Storage, *, rng: Random, wall_ms: int, tell: Callable[[str], None]) -> None:
         """Format all directories. ``tell`` gets a line for each step.
@@ -97,7 +97,7 @@ class Formatter:
             kind = self._type_of(path)
             tell(f"Formatting {kind.value} {path} with {METADATA_VERSION_FEATURE} {release.name}.")
             try:
-                self._write(storage, path, kind, records, levels[KRAFT_VERSION_FEATURE], rng=rng, wall_ms=wall_ms)
+                self._write(storage, path, kind, records, levels, rng=rng, wall_ms=wall_ms)
             except OSError as error:
                 raise StorageFormatError(f"Error while writing meta.properties file {path}: {error.strerror or error}") from error
 
@@ -207,13 +207,17 @@ class Formatter:
         path: Path,
         kind: DirectoryType,
         records: Sequence[MetadataRecord],
-        kraft_version: int,
+        levels: Mapping[str, int],
         *,
         rng: Random,
         wall_ms: int,
     ) -> None:
         storage.make_dirs(path)
-        storage.replace(path / BOOTSTRAP_FILE, bootstrap_file_content(records, wall_ms=wall_ms))
+        values, controls = [], []
+        if levels[METADATA_VERSION_FEATURE] < RECORDS_IN_SNAPSHOT_SINCE:
+            storage.replace(path / BOOTSTRAP_FILE, bootstrap_file_content(records, wall_ms=wall_ms))
+        elif self.is_controller and kind is not DirectoryType.LOG:
+            values = [encode_record(record) for record in records]
         directory_id = random_uuid(rng)
         voters = self.initial_voters
         if kind.has_voters:
@@ -222,13 +226,13 @@ class Formatter:
             if own is not None and own.key.directory_id is not None:
                 directory_id = own.key.directory_id
             controls = [
-                (ControlType.KRAFT_VERSION, encode_kraft_version(kraft_version)),
+                (ControlType.KRAFT_VERSION, encode_kraft_version(levels[KRAFT_VERSION_FEATURE])),
                 (ControlType.KRAFT_VOTERS, voters_value(voters)),
             ]
-            log_directory = path / str(METADATA_PARTITION)
-            storage.make_dirs(log_directory)
-            content = snapshot_bytes([], wall_ms=wall_ms, last_contained_ms=wall_ms, controls=controls)
-            storage.replace(log_directory / BOOTSTRAP_SNAPSHOT.file_name, content)
+        if values or controls:
+            snapshot = path / BOOTSTRAP_SNAPSHOT_FILE
+            storage.make_dirs(snapshot.parent)
+            storage.replace(snapshot, snapshot_bytes(values, wall_ms=wall_ms, last_contained_ms=wall_ms, controls=controls))
         # Last, because a directory with this file counts as formatted.
         MetaProperties(cluster_id=self.cluster_id, node_id=self.node_id, directory_id=directory_id).write(
             path / META_PROPERTIES_FILE, storage

@@ -21,7 +21,7 @@ from kafkalab.tools.frame.call import ToolCall
 Rebalanced = Callable[[list[TopicPartition]], None]
 
 MATCH_INTERVAL_S: Final = 5.0
-CLOSE_TIMEOUT_S: Final = 30.0
+CLOSE_TIMEOUT_MS: Final = 30_000
 _RESET_TIMES: Final[Mapping[str, tuple[int, ...]]] = {"earliest": (OFFSET_BEGINNING,), "latest": (OFFSET_END,), "error": ()}
 """librdkafka's constants are the timestamps with which ListOffsets asks for the ends of a log."""
 _INTERNAL: Final = (OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARE_GROUP_STATE_TOPIC)
@@ -32,6 +32,7 @@ class Receiver(ClientHandle):
 
     def __init__(self, call: ToolCall, properties: Mapping[str, str], stop: Stop, **settings: object) -> None:
         self._stop = stop
+        self._close_timeout_s = call.number("close-timeout", CLOSE_TIMEOUT_MS) / 1000
         self._topic = call.text("topic", "")
         self._pattern = regular_expression(call.text("include", ""), "--include") if call.has("include") else None
         self._subscribed: list[str] = []
@@ -58,9 +59,9 @@ class Receiver(ClientHandle):
 
         closing, began = threading.Thread(target=leave, name="kafkalab-leave", daemon=True), time.monotonic()
         closing.start()
-        while closing.is_alive() and (waited_s := time.monotonic() - began) < CLOSE_TIMEOUT_S:
+        while closing.is_alive() and (waited_s := time.monotonic() - began) < self._close_timeout_s:
             if waited_s > METADATA_WAIT_MAX_S:
-                self._call.hint(f"Waiting up to {CLOSE_TIMEOUT_S:g} s for the group's coordinator. Ctrl+C ends without a commit.")
+                self._call.hint(f"Waiting up to {self._close_timeout_s:g} s for the group's coordinator. Ctrl+C ends without a commit.")
             closing.join(POLL_S)
 
     def messages(self, start: tuple[int, int] | None = None) -> Iterator[Any]:

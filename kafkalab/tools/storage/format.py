@@ -113,6 +113,7 @@ def _formatter(options: FormatOptions) -> Formatter:
         initial_voters=_initial_voters(options, settings, names[0].upper(), node_id, roles, has_static_voters=has_static_voters),
         scram=[_scram(text) for text in options.scram],
         ignore_formatted=options.ignore_formatted,
+        is_controller="controller" in roles,
     )
 
 

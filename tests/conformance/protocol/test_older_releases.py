@@ -60,7 +60,7 @@ def test_transactions_groups_and_replication_work(lab: Lab, topic: str) -> None:
     lab.delete_group(topic)
 
 
-@pytest.mark.parametrize(("text", "name"), [("2.8", "2.8"), ("3.6.2", "3.6"), ("3.x", "3.9"), ("3", "3.9"), ("4.x", "4.3")])
+@pytest.mark.parametrize(("text", "name"), [("2.8", "2.8"), ("3.6.2", "3.6"), ("3.x", "3.9"), ("3", "3.9"), ("4.x", "4.4")])
 def test_a_release_is_named_in_several_ways(text: str, name: str) -> None:
     assert release_named(text).name == name
 
@@ -78,7 +78,7 @@ def test_the_newest_release_has_all_that_is_served_but_the_versions_of_the_next(
     assert list(release_named("4.x").specs.values()) == expected
 
 
-@pytest.mark.parametrize(("text", "nearest"), [("2.4", "2.8"), ("3.10", "3.9"), ("4.4", "4.3"), ("5.x", "4.3"), ("latest", "4.3")])
+@pytest.mark.parametrize(("text", "nearest"), [("2.4", "2.8"), ("3.10", "3.9"), ("4.5", "4.4"), ("5.x", "4.4"), ("latest", "4.4")])
 def test_an_unknown_release_is_refused_with_the_nearest(text: str, nearest: str) -> None:
     with pytest.raises(HostError, match=f"The nearest is {nearest};"):
         Lab(kafka_version=text)

@@ -12,7 +12,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import IO, Final, Self
 
-from tests.support.apache.apache_kafka import FOLLOWED_VERSION, classpath, free_port
+from tests.support.apache.apache_kafka import classpath, free_port
 
 _STARTED: Final = "NODES STARTED"
 _STARTING: Final = "NODES STARTING"
@@ -119,8 +119,7 @@ class ApacheProcess:
         command = ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
         command += ["-Dorg.slf4j.simpleLogger.defaultLogLevel=info", "-Dorg.slf4j.simpleLogger.showDateTime=true"]
         command += ["-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS", "-cp", classpath(), str(_SOURCE), self._cluster_id, *files]
-        # As in a rolling upgrade: a later release's metadata.version would shut out our nodes.
-        command += ["--", "--release-version", FOLLOWED_VERSION, *self._format_flags]
+        command += ["--", *self._format_flags]
         self._output = self._log_file.open("ab")
         self._starts_before = self.log.count(_STARTED)
         self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=self._output, stderr=self._output)

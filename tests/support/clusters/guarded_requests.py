@@ -148,7 +148,7 @@ _OF_BROKERS: Final = (
     *(Case(key, "ClusterAlter", {"topic_partitions": []}) for key in (K.ELECT_LEADERS, K.ALTER_PARTITION_REASSIGNMENTS, K.UPDATE_FEATURES)),
     *(
         Case(key, "ClusterAlter", {"broker_id": 77, "cluster_id": "none"})
-        for key in (K.UNREGISTER_BROKER, K.ADD_RAFT_VOTER, K.REMOVE_RAFT_VOTER)
+        for key in (K.UNREGISTER_BROKER, K.UNREGISTER_CONTROLLER, K.ADD_RAFT_VOTER, K.REMOVE_RAFT_VOTER)
     ),
     *(Case(key, EVERYONE, {}) for key in (K.LIST_GROUPS, K.LIST_TRANSACTIONS)),
 )

@@ -7,14 +7,27 @@ from pathlib import Path
 from types import TracebackType
 from typing import Final, Self
 
+from kafkalab.engine.common.features import FEATURE_ORDER, METADATA_VERSION_FEATURE, default_level
+from kafkalab.engine.common.metadata_versions import metadata_version_named
+from kafkalab.engine.controller.activation import feature_records
+from kafkalab.engine.metadata.bootstrap import BOOTSTRAP_FILE, bootstrap_file_content
 from kafkalab.engine.server.identity import identity_settings
 from kafkalab.engine.server.node_runner import NodeRunner
 from kafkalab.engine.server.node_spec import NodeSpec
 from kafkalab.engine.telemetry.hub import TelemetryHub
-from tests.support.apache.apache_kafka import free_port
+from tests.support.apache.apache_kafka import VERSION, free_port
 
 START_TIMEOUT_S: Final = 60.0
 STOP_TIMEOUT_S: Final = 15.0
+
+
+def write_levels(directory: Path, release: str) -> None:
+    """Have a controller's new directory begin with the feature levels of an earlier release."""
+    version = metadata_version_named(release)
+    assert version is not None
+    levels = {METADATA_VERSION_FEATURE: version.level} | {name: default_level(name, version.level) for name in FEATURE_ORDER}
+    directory.mkdir(parents=True, exist_ok=True)
+    (directory / BOOTSTRAP_FILE).write_bytes(bootstrap_file_content(feature_records(levels), wall_ms=0))
 
 
 class LabNodes:
@@ -51,6 +64,9 @@ class LabNodes:
             bootstrap_servers=tuple(bootstrap_servers),
             config=self._config,
         )
+        if role == "controller" and VERSION < "4.4" and not self.data_dir(node_id).exists():
+            # The levels of a new cluster would shut out the nodes of an earlier release.
+            write_levels(self.data_dir(node_id), VERSION)
 
     def data_dir(self, node_id: int) -> Path:
         """Where a node keeps its files."""

@@ -73,8 +73,20 @@ def place(tmp_path: Path) -> Place:
     return Place(tmp_path)
 
 
-def test_static_voters_leave_no_snapshot(place: Place) -> None:
-    status, told, _ = place.format(STATIC)
+def test_a_controller_gets_the_records_in_its_first_snapshot(place: Place) -> None:
+    assert "with metadata.version 4.4-IV2." in place.format(STATIC)[1]
+    assert dict(place.features()) == dict(FEATURES_OF_4_3) | {"metadata.version": 33, "share.version": 2}
+    assert not place.voters().voters.ids
+    assert sorted(one.name for one in (*place.a.iterdir(), *place.b.iterdir())) == ["__cluster_metadata-0", *["meta.properties"] * 2]
+
+
+def test_a_broker_gets_no_records(place: Place) -> None:
+    assert place.format(DYNAMIC, roles="broker")[0] == 0
+    assert [one.name for one in place.a.iterdir()] == ["meta.properties"]
+
+
+def test_an_earlier_release_gets_the_files_that_it_reads(place: Place) -> None:
+    status, told, _ = place.format(STATIC, "-r", "4.3")
     assert status == 0
     assert told.splitlines()[1:] == [
         f"Formatting metadata directory {place.a} with metadata.version 4.3-IV0.",
@@ -93,7 +105,7 @@ def test_static_voters_leave_no_snapshot(place: Place) -> None:
 
 
 def test_standalone_makes_the_node_the_only_voter(place: Place) -> None:
-    status, told, _ = place.format(DYNAMIC, "-s")
+    status, told, _ = place.format(DYNAMIC, "-s", "-r", "4.3")
     assert status == 0
     assert f"Formatting dynamic metadata voter directory {place.a} with" in told
     history = place.voters()
@@ -118,7 +130,7 @@ def test_initial_controllers_determine_the_directory_ids(place: Place) -> None:
 def test_no_initial_controllers_writes_no_voters(place: Place) -> None:
     status, told, _ = place.format(DYNAMIC, "-N")
     assert status == 0 and f"Formatting metadata directory {place.a}" in told
-    assert not (place.a / "__cluster_metadata-0").exists()
+    assert not place.voters().voters.ids
     assert place.format(DYNAMIC, "-g", roles="broker")[1] == "All of the log directories are already formatted.\n"
 
 

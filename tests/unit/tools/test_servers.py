@@ -242,4 +242,4 @@ def test_another_class_is_refused_by_name(name: str, hint: str) -> None:
 
 @pytest.mark.parametrize("name", TOOLS)
 def test_the_version_is_kafkas_and_then_ours(name: str) -> None:
-    assert run_tool(name, "--version").out.split(maxsplit=1) == ["4.3.1", f"(KafkaLab {__version__})\n"]
+    assert run_tool(name, "--version").out.split(maxsplit=1) == ["4.4.0", f"(KafkaLab {__version__})\n"]

@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.broker.access import on_cluster
 from kafkalab.engine.broker.context import RequestContext
 from kafkalab.engine.broker.services import ControllerServices
-from kafkalab.engine.common.acls import CLUSTER_NAME, Acl, AclOperation, ResourceType
+from kafkalab.engine.common.acls import CLUSTER_NAME, Acl, AclOperation, ResourceType, host_range
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import random_uuid
 from kafkalab.engine.controller.controller import QuorumController
+from kafkalab.engine.controller.levels import HOST_RANGES_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import RECORDS_PER_REQUEST_MAX, TOO_MANY_RECORDS, Plan
 from kafkalab.engine.protocol.metadata_records import AccessControlEntryRecord
 from kafkalab.engine.security.authorizer import Authorizer
@@ -39,8 +40,13 @@ def _plan(authorizer: Authorizer, controller: QuorumController, request: CreateA
     rows: list[CreateAclsResponse.Result.Body] = []
     for creation in request.creations:
         acl = Acl.of(creation, creation, creation.resource_pattern_type)
-        fault = _fault(acl)
-        rows.append({"error_code": Errors.INVALID_REQUEST if fault else Errors.NONE, "error_message": fault})
+        error, fault = Errors.INVALID_REQUEST, _fault(acl)
+        if not fault and "/" in acl.host:
+            if metadata_version_of(controller.image) < HOST_RANGES_SINCE:
+                error, fault = Errors.UNSUPPORTED_VERSION, "CIDR-based ACL host patterns require metadata version 4.4-IV1 or higher."
+            elif host_range(acl.host) is None:
+                fault = f"Invalid CIDR notation '{acl.host}': Could not parse [{acl.host}]"
+        rows.append({"error_code": error if fault else Errors.NONE, "error_message": fault})
         if not fault and acl not in existing:
             existing.add(acl)
             records.append(AccessControlEntryRecord(id=random_uuid(controller.rng), **acl._asdict()))
@@ -68,7 +74,7 @@ def _fault(acl: Acl) -> str:
         return (
             f"Could not parse principal from `{acl.principal}` (no colon is present separating the principal type from the principal name)"
         )
-    return ""
+    return "" if acl.host else "Host pattern cannot be null or empty"
 
 
 def error_response(request: CreateAclsRequest, error: Errors, message: str | None, version: int) -> CreateAclsResponse.Body:

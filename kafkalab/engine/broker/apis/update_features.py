@@ -29,7 +29,7 @@ from kafkalab.engine.common.features import (
 from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, changes_metadata, metadata_version
 from kafkalab.engine.controller.controller import QuorumController
 from kafkalab.engine.controller.elections import ELR_FEATURE, MIN_ISR
-from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE
+from kafkalab.engine.controller.levels import CONTROLLERS_REGISTER_SINCE, CONTROLLERS_UNREGISTER_SINCE, metadata_version_of
 from kafkalab.engine.controller.operation import Plan
 from kafkalab.engine.protocol.metadata_records import (
     CONFIG_BROKER,
@@ -124,7 +124,9 @@ def _ranges(controller: QuorumController, name: str) -> Iterator[tuple[str, tupl
     for broker_id, broker in controller.image.brokers.items():
         yield f"Broker {broker_id}", broker.features.get(name, _NOT_SUPPORTED)
     for controller_id, registration in controller.image.controllers.items():
-        if controller_id != controller.node_id:
+        # Below 4.4-IV2 a removed controller cannot be unregistered, and would prevent that very upgrade for ever.
+        has_left = controller_id not in controller.raft.voter_ids and metadata_version_of(controller.image) < CONTROLLERS_UNREGISTER_SINCE
+        if controller_id != controller.node_id and not has_left:
             yield f"Controller {controller_id}", registration.features.get(name, _NOT_SUPPORTED)
 
 

@@ -1,4 +1,4 @@
-"""Every setting of a broker or controller of Apache Kafka 4.3: name, type, default and allowed values.
+"""Every setting of a broker or controller of Apache Kafka 4.4: name, type, default and allowed values.
 
 Most are here only to be recognised, validated and described; the engine reads the others through
 :class:`~kafkalab.engine.common.config.BrokerConfig`.
@@ -95,6 +95,9 @@ BROKER_DEFINITIONS: Final = (
     _c("remote.fetch.max.wait.ms", INT, "500", Range(1), mode=CLUSTER_WIDE),
     _c("remote.list.offsets.request.timeout.ms", LONG, "30000", Range(1), mode=CLUSTER_WIDE),
     _c("broker.id", INT, "-1"),
+    _c("log.remote.copy.lag.bytes", LONG, "-1", Range(-1), mode=CLUSTER_WIDE),
+    _c("log.remote.copy.lag.ms", LONG, "0", Range(-1), mode=CLUSTER_WIDE),
+    _c("max.decompressed.message.bytes", INT, "2147483639", Range(1, 2_147_483_639), mode=CLUSTER_WIDE),
     _c("message.max.bytes", INT, "1048588", Range(0), mode=CLUSTER_WIDE),
     _c("num.io.threads", INT, "8", Range(1), mode=CLUSTER_WIDE),
     _c("num.replica.alter.log.dirs.threads", INT, None),
@@ -219,6 +222,7 @@ BROKER_DEFINITIONS: Final = (
         "bidirectional",
         OneOf(("DISABLED", "DOWNGRADE", "UPGRADE", "BIDIRECTIONAL"), ignore_case=True),
     ),
+    _c("group.consumer.assignor.offload.enable", BOOLEAN, "true", mode=CLUSTER_WIDE, is_internal=True),
     _c("group.consumer.assignment.interval.ms", INT, "1000", Range(0), mode=CLUSTER_WIDE),
     _c("group.consumer.min.assignment.interval.ms", INT, "0", Range(0)),
     _c("group.consumer.max.assignment.interval.ms", INT, "15000", Range(0)),
@@ -231,6 +235,7 @@ BROKER_DEFINITIONS: Final = (
     _c("group.share.max.heartbeat.interval.ms", INT, "15000", Range(1)),
     _c("group.share.max.size", INT, "200", Range(1, 1000)),
     _c("group.share.assignors", LIST, "simple", ListOf()),
+    _c("group.share.assignor.offload.enable", BOOLEAN, "true", mode=CLUSTER_WIDE, is_internal=True),
     _c("group.share.assignment.interval.ms", INT, "1000", Range(0), mode=CLUSTER_WIDE),
     _c("group.share.min.assignment.interval.ms", INT, "0", Range(0)),
     _c("group.share.max.assignment.interval.ms", INT, "15000", Range(0)),
@@ -245,6 +250,7 @@ BROKER_DEFINITIONS: Final = (
     _c("group.streams.num.standby.replicas", INT, "0", Range(0)),
     _c("group.streams.max.standby.replicas", INT, "2", Range(0)),
     _c("group.streams.initial.rebalance.delay.ms", INT, "3000", Range(0)),
+    _c("group.streams.assignor.offload.enable", BOOLEAN, "true", mode=CLUSTER_WIDE, is_internal=True),
     _c("group.streams.assignment.interval.ms", INT, "1000", Range(0), mode=CLUSTER_WIDE),
     _c("group.streams.min.assignment.interval.ms", INT, "0", Range(0)),
     _c("group.streams.max.assignment.interval.ms", INT, "15000", Range(0)),
@@ -441,6 +447,8 @@ BROKER_DEFINITIONS: Final = (
     _c("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms", LONG, "100"),
     _c("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", LONG, "10000"),
     _c("sasl.oauthbearer.clock.skew.seconds", INT, "30"),
+    _c("sasl.oauthbearer.allow.unverified.audience", BOOLEAN, "false"),
+    _c("sasl.oauthbearer.allow.unverified.issuer", BOOLEAN, "false"),
     _c("sasl.oauthbearer.expected.audience", LIST, "", ListOf()),
     _c("sasl.oauthbearer.expected.issuer", STRING, None),
     _c("delegation.token.secret.key", PASSWORD, None),

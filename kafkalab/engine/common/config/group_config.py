@@ -74,6 +74,7 @@ GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
             _g("consumer.session.timeout.ms", valid=Range(1)),
             _g("consumer.heartbeat.interval.ms", valid=Range(1)),
             _g("consumer.assignment.interval.ms", valid=Range(0)),
+            _g("consumer.assignor.offload.enable"),
             _g("share.session.timeout.ms", valid=Range(1)),
             _g("share.heartbeat.interval.ms", valid=Range(1)),
             _g("share.record.lock.duration.ms", valid=Range(1000)),
@@ -101,6 +102,7 @@ GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
                 ConfigType.BOOLEAN,
             ),
             _g("share.assignment.interval.ms", valid=Range(0)),
+            _g("share.assignor.offload.enable"),
             _g(DEAD_LETTER_TOPIC, "", None, "The topic for records that a share group gives up; empty for none.", ConfigType.STRING),
             _g(
                 "errors.deadletterqueue.copy.record.enable",
@@ -114,6 +116,7 @@ GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
             _g("streams.num.standby.replicas", valid=Range(0)),
             _g("streams.initial.rebalance.delay.ms", valid=Range(0)),
             _g("streams.assignment.interval.ms", valid=Range(0)),
+            _g("streams.assignor.offload.enable"),
             _g("streams.assignor.name", TASK_ASSIGNOR, None, "The task assignor of a streams group.", ConfigType.STRING),
             _g("streams.rack.aware.assignment.tags", valid=ListOf()),
             _g("streams.task.offset.interval.ms", valid=Range(1)),
@@ -151,8 +154,6 @@ _BOUNDS: Final = (
     ("streams.task.offset.interval.ms", "group.streams.min.task.offset.interval.ms", None),
     ("streams.assignment.interval.ms", "group.streams.min.assignment.interval.ms", "group.streams.max.assignment.interval.ms"),
 )
-# Assignment intervals are checked only when the group overrides them.
-_CHECKED_WHEN_SET: Final = frozenset({"consumer.assignment.interval.ms", "share.assignment.interval.ms", "streams.assignment.interval.ms"})
 # The session timeout must be larger than the heartbeat interval.
 _SESSION_ABOVE_HEARTBEAT: Final = (
     ("consumer.session.timeout.ms", "consumer.heartbeat.interval.ms"),
@@ -197,12 +198,16 @@ def validate_group_configs(configs: Mapping[str, str], broker_config: BrokerConf
     for name, low, high in _BOUNDS:
         value = values[name]
         assert isinstance(value, int), "a setting with bounds is an integer"
-        if name in _CHECKED_WHEN_SET and name not in configs:
-            continue
-        if low is not None and value < broker_config.get_int(low):
-            raise ApiError(Errors.INVALID_CONFIG, f"{name} must be greater than or equal to {low}")
-        if high is not None and value > broker_config.get_int(high):
-            raise ApiError(Errors.INVALID_CONFIG, f"{name} must be less than or equal to {high}")
+        least, most = (None if bound is None else broker_config.get_int(bound) for bound in (low, high))
+        if name in configs and ((least is not None and value < least) or (most is not None and value > most)):
+            allowed = (
+                f"less than or equal to {most}"
+                if least is None
+                else f"greater than or equal to {least}"
+                if most is None
+                else f"in the range {least} to {most} inclusive."
+            )
+            raise ApiError(Errors.INVALID_CONFIG, f"{name} must be {allowed}")
     for session, heartbeat in _SESSION_ABOVE_HEARTBEAT:
         timeout, interval = values[session], values[heartbeat]
         assert isinstance(timeout, int) and isinstance(interval, int), "both are numbers"

@@ -107,6 +107,13 @@ TOPIC_DEFINITIONS: Final = (
         doc="With tiered storage: how long segments stay on the broker's own disk; -2 means retention.ms.",
     ),
     _t("max.compaction.lag.ms", _LONG, _LONG_MAX, Range(1), doc="The longest that a record of a compacted topic may stay uncompacted."),
+    _t(
+        "max.decompressed.message.bytes",
+        _INT,
+        "2147483639",
+        Range(1, 2_147_483_639),
+        doc="The largest single record that a compressed batch may contain, in bytes.",
+    ),
     _t("max.message.bytes", _INT, "1048588", Range(0), doc="The largest record batch that is accepted, in bytes, after compression."),
     _t(
         "message.timestamp.after.max.ms",
@@ -146,6 +153,8 @@ TOPIC_DEFINITIONS: Final = (
         "Records become readable only while that many are in the ISR.",
     ),
     _t("preallocate", _BOOLEAN, "false", doc="Allocate a segment's full size on disk when it is created."),
+    _t("remote.copy.lag.bytes", _LONG, "-1", Range(-1), doc="With tiered storage: the newer bytes after which a segment is copied."),
+    _t("remote.copy.lag.ms", _LONG, "0", Range(-1), doc="With tiered storage: the age at which a segment is copied."),
     _t("remote.log.copy.disable", _BOOLEAN, "false", doc="With tiered storage: stop copying new segments to the remote store."),
     _t(
         "remote.log.delete.on.disable",
@@ -223,6 +232,9 @@ TOPIC_SYNONYMS: Final[Mapping[str, tuple[Synonym, ...]]] = MappingProxyType(
         "local.retention.bytes": (Synonym("log.local.retention.bytes"),),
         "local.retention.ms": (Synonym("log.local.retention.ms"),),
         "max.compaction.lag.ms": (Synonym("log.cleaner.max.compaction.lag.ms"),),
+        "max.decompressed.message.bytes": (Synonym("max.decompressed.message.bytes"),),
+        "remote.copy.lag.bytes": (Synonym("log.remote.copy.lag.bytes"),),
+        "remote.copy.lag.ms": (Synonym("log.remote.copy.lag.ms"),),
         "max.message.bytes": (Synonym("message.max.bytes"),),
         "message.timestamp.after.max.ms": (Synonym("log.message.timestamp.after.max.ms"),),
         "message.timestamp.before.max.ms": (Synonym("log.message.timestamp.before.max.ms"),),

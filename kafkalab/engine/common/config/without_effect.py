@@ -19,6 +19,7 @@ FAMILIES_WITHOUT_EFFECT: Final = (
     "controller.performance.",
     "kafka.metrics.",
     "log.local.retention.",
+    "log.remote.",
     "metrics.",
     "queued.max.",
     "remote.",
@@ -42,12 +43,15 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "early.start.listeners",
         "fetch.purgatory.purge.interval.requests",
         "follower.fetch.last.tiered.offset.enable",
+        "group.consumer.assignor.offload.enable",
+        "group.share.assignor.offload.enable",
+        "group.share.dlq.manager.class.name",
+        "group.streams.assignor.offload.enable",
         "group.coordinator.append.linger.ms",
         "group.coordinator.background.threads",
         "group.coordinator.cached.buffer.max.bytes",
         "group.coordinator.threads",
         "group.share.assignors",
-        "group.share.dlq.manager.class.name",
         "group.share.initialize.retry.interval.ms",
         "group.share.persister.class.name",
         "group.streams.assignors",
@@ -75,6 +79,7 @@ SETTINGS_WITHOUT_EFFECT: Final = frozenset(
         "sasl.login.refresh.min.period.seconds",
         "sasl.login.refresh.window.jitter",
         "sasl.login.retry.backoff.ms",
+        "sasl.oauthbearer.allow.unverified.issuer",
         "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
         "sasl.oauthbearer.jwt.retriever.class",
         "sasl.oauthbearer.scope.claim.name",
@@ -103,12 +108,20 @@ TOPIC_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
     {
         "local.retention.bytes",
         "local.retention.ms",
+        "remote.copy.lag.bytes",
+        "remote.copy.lag.ms",
         "remote.log.copy.disable",
         "remote.log.delete.on.disable",
         "remote.storage.enable",
     }
 )
-GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset({"streams.assignor.name", "streams.num.warmup.replicas"})
+GROUP_SETTINGS_WITHOUT_EFFECT: Final = frozenset(
+    {
+        "streams.assignor.name",
+        "streams.num.warmup.replicas",
+        *(f"{kind}.assignor.offload.enable" for kind in ("consumer", "share", "streams")),
+    }
+)
 
 _OF_ONE_LISTENER: Final = frozenset(
     {

@@ -11,7 +11,7 @@ from typing import Final
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.ids import TopicPartition
-from kafkalab.engine.log.config import LONG_MAX, LogConfig
+from kafkalab.engine.log.config import LONG_MAX, RECORD_BYTES_MAX, LogConfig
 from kafkalab.engine.record.batch import (
     CODEC_MASK,
     DELETE_HORIZON_BIT,
@@ -126,6 +126,8 @@ def prepare_client_batch(data: bytes, header: BatchHeader, config: LogConfig, no
     codec = header.codec
     # Uncompressed records are checked where they are, without a copy.
     payload, at = (_decompressed(codec, data), 0) if codec else (data, HEADER_BYTES)
+    if codec and (limit := config.max_decompressed_message_bytes) < (RECORD_BYTES_MAX if payload is None else len(payload)):
+        _reject_large_records(data, header, limit)
     must_reject = False
     in_full = compacted or timestamp_min is not None or header.record_count <= RECORDS_WALKED_IN_FULL_MAX
     if payload is None:
@@ -198,6 +200,13 @@ def _recompressed(payload: bytes | None, codec: int, header: BatchHeader, block:
     if packed is None:
         raise _too_large(f"more than {config.max_message_bytes}", config)
     return packed
+
+
+def _reject_large_records(data: bytes, header: BatchHeader, limit: int) -> None:
+    for record in shapes_of(data, 0, header):
+        if record.size_bytes > limit:
+            message = f"Invalid record size: {record.size_bytes} exceeds the configured maximum record size of {limit}."
+            raise ApiError(Errors.INVALID_RECORD, message)
 
 
 def _reject_invalid_records(data: bytes, header: BatchHeader, config: LogConfig, now_ms: int, where: object) -> None:

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.client.client import KafkaClient
-from kafkalab.engine.client.features import API_VERSIONS_BODY, Feature, features_of
-from kafkalab.engine.protocol.apis import ApiKey
+from PySide6.QtWidgets import QWidget
+
+from kafkalab.engine.client.features import Feature, describe_features, upgrade_of
 from kafkalab.ui.features.settings.editor import ASK_INTERVAL_S, SettingsEditor
+from kafkalab.ui.features.settings.feature import can_upgrade
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.states import Tone
 from kafkalab.ui.shell.changes.parts import PlainTable
 from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.actions import ActionButton
+from kafkalab.ui.widgets.basic import label
+from kafkalab.ui.widgets.boxes import hbox, vbox
 
 _FEATURES: Final[tuple[Column[Feature], ...]] = (
     Column(translatable("Feature"), lambda row: row.name, name=True),
@@ -38,7 +42,13 @@ class ClusterSettings(SettingsEditor):
 
     def __init__(self, context: WindowContext) -> None:
         features = PlainTable(context, tr("Features"), _FEATURES, lambda row: row.name, (260, 120))
-        super().__init__(context, features)
+        offer, second = QWidget(), QWidget()
+        lower = label(tr("This cluster has lower feature levels than a new one."), wrap=True)
+        hbox((lower, 1), ActionButton(context.registry["cluster.upgrade"]), on=offer, margins=8)
+        vbox(offer, (features, 1), on=second, margins=0, spacing=0)
+        offer.hide()
+        super().__init__(context, second)
+        self.offer = offer
         self.features = features
         self._features_query = Query(context, self, self._not_loaded)
 
@@ -46,11 +56,11 @@ class ClusterSettings(SettingsEditor):
         """Also follow upgrades of features."""
         super().refresh()
         if self._features_query.is_due(ASK_INTERVAL_S):
-            self._features_query.ask(_ask_features, self.features.source.set_rows)
+            self._features_query.ask(describe_features, self._show_features)
+
+    def _show_features(self, features: list[Feature]) -> None:
+        self.features.source.set_rows(features)
+        self.offer.setVisible(bool(upgrade_of(features)) and can_upgrade(self._context))
 
     def _subject(self) -> None:
         return None
-
-
-def _ask_features(client: KafkaClient) -> list[Feature]:
-    return client.retry(lambda: features_of(client.send(None, ApiKey.API_VERSIONS, API_VERSIONS_BODY)))

@@ -1,4 +1,4 @@
-"""Adds the Settings tabs of a topic and of the cluster."""
+"""Adds the Settings tabs of a topic and of the cluster, and the upgrade of its feature levels."""
 
 from __future__ import annotations
 
@@ -11,6 +11,11 @@ from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.shell.questions import Order
 from kafkalab.ui.shell.stage import CLUSTER, TOPIC
 from kafkalab.ui.widgets.actions import Action
+
+
+def can_upgrade(context: WindowContext) -> bool:
+    """Whether the cluster has feature levels, and is KafkaLab's to change."""
+    return context.cluster.attachment is None and context.cluster.has_quorum and not context.cluster.has_ensemble
 
 
 def install(context: WindowContext) -> None:
@@ -31,6 +36,11 @@ def install(context: WindowContext) -> None:
 
         ask_to_alter(context, order)
 
+    def offer_upgrade(order: Order | None = None) -> None:
+        from kafkalab.ui.features.settings.upgrade import ask_to_upgrade
+
+        ask_to_upgrade(context, order)
+
     for tab in (
         context.add_tab(TOPIC, "settings", tr("Settings"), of_topic, order=40, help_page="topics.md#settings"),
         context.add_tab(CLUSTER, "settings", tr("Settings"), of_cluster, order=35, help_page="window.md#settings"),
@@ -40,3 +50,14 @@ def install(context: WindowContext) -> None:
         context.questions.add(command, ask)
     show = partial(context.show_field, CLUSTER, "settings")
     context.registry.add(Action("cluster.settings", tr("Settings of all brokers"), show, menu="Cluster", commands=["alter_brokers"]))
+    context.questions.add("upgrade", offer_upgrade)
+    context.registry.add(
+        Action(
+            "cluster.upgrade",
+            tr("Upgrade the cluster…"),
+            offer_upgrade,
+            menu="Cluster",
+            commands=["upgrade"],
+            is_offered=partial(can_upgrade, context),
+        )
+    )

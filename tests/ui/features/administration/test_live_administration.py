@@ -319,7 +319,7 @@ def test_change_a_setting_of_all_brokers_and_undo_it(live: LiveWindow) -> None:
     live.lab.create_topic("plain", 1)
     click_tab(live.window, "settings")
     tab: Any = live.context.content(CLUSTER, "settings")
-    live.wait(lambda: tab.field.text() == "7 d" and ("metadata.version", "4.3-IV0") in cells(tab.features, 0, 1))
+    live.wait(lambda: tab.field.text() == "7 d" and ("metadata.version", "4.4-IV2") in cells(tab.features, 0, 1))
     type_in(live.window, "soon")
     assert not tab.apply_button.isEnabled()
     tab.field.selectAll()

@@ -88,7 +88,7 @@ def test_older_versions_return_a_result_for_each_feature(lab: ControllerHarness)
         ("group.version", -1, UPGRADE, "A feature version cannot be less than 0."),
         ("no.such", 1, UPGRADE, "Local controller 1 does not support this feature."),
         ("group.version", 1, SAFE, "Can't downgrade to a newer version."),
-        ("metadata.version", 31, UPGRADE, "Local controller 1 only supports versions 7-30"),
+        ("metadata.version", 34, UPGRADE, "Local controller 1 only supports versions 7-33"),
         (
             "metadata.version",
             29,

@@ -11,10 +11,13 @@ from confluent_kafka import Consumer, TopicPartition
 from confluent_kafka.admin import AdminClient, ConfigResource
 
 from kafkalab import Lab
+from kafkalab.engine.client.features import describe_features
 from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.common.features import FINALIZED_AT_FIRST
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 from tests.support.archives import unpack
+from tests.support.clients.administration import client_of
 from tests.support.clients.consuming import take
 from tests.support.clients.our_tools import run_tool
 from tests.support.clients.raw_client import RawClient
@@ -87,7 +90,7 @@ def test_the_refusal_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path
     unpack(FOLDERS[0], tmp_path)
     (folder,) = tmp_path.iterdir()
     with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, closing(lab.hub.open_reader()) as reader:
-        assert "has group.version=0, share.version=0, streams.version=0, transaction.version=0" in caplog.text
+        assert "has metadata.version=30, group.version=0, share.version=0, streams.version=0, transaction.version=0" in caplog.text
         assert consumer_protocol(lab) is Errors.UNSUPPORTED_VERSION
         (warning,) = [line for line in caplog.messages if "cannot join new" in line]
         command = f"kafka-features.sh --bootstrap-server {lab.bootstrap_servers.partition(',')[0]} upgrade --feature group.version=1"
@@ -96,6 +99,18 @@ def test_the_refusal_of_the_consumer_protocol_names_a_remedy_that_works(tmp_path
         assert event.cause.endswith(command)
         run_tool("features", *command.split()[1:])
         wait_for(lambda: consumer_protocol(lab) is not Errors.UNSUPPORTED_VERSION, "the broker knows of the upgrade")
+
+
+@pytest.mark.expects_warnings
+def test_a_folder_keeps_its_levels_until_the_upgrade(tmp_path: Path) -> None:
+    unpack(FOLDERS[0], tmp_path)
+    (folder,) = tmp_path.iterdir()
+    with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, client_of(lab) as client:
+        assert {one.name: one.level for one in describe_features(client)}["metadata.version"] == 30
+        assert lab.upgrade().items() >= {"metadata.version": 33, "group.version": 1, "transaction.version": 2}.items()
+        assert {one.name: one.level for one in describe_features(client)}.items() >= FINALIZED_AT_FIRST.items()
+        assert lab.upgrade() == {}
+        assert len(values(lab, "orders", 120)) == 120
 
 
 def test_there_is_a_folder_of_each_format() -> None:

@@ -9,6 +9,8 @@ import pytest
 from kafkalab.engine.client.quorum import describe_quorum
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.lab import Lab
+from kafkalab.engine.common.errors import Errors
+from kafkalab.engine.protocol.apis import ApiKey
 
 QUICK = {"controller.quorum.fetch.timeout.ms": "300", "controller.quorum.election.timeout.ms": "300"}
 
@@ -27,6 +29,10 @@ def test_a_controller_joins_another_leaves_and_all_is_remembered(tmp_path: Path)
         leader = lab.describe().controller
         lab.remove_controller(leader)
         assert leader not in lab.controller_ids and voters(lab) == {101, 102, 103, 104} - {leader}
+        with lab._admin.task("Unregistering", 10.0) as client:
+            assert (
+                client.send(None, ApiKey.UNREGISTER_CONTROLLER, {"controller_id": leader}).error_code == Errors.CONTROLLER_ID_NOT_REGISTERED
+            )
         lab.create_topic("after", 1, 1)
         left = next(one for one in (101, 102, 103) if one != leader)
         lab.kill(left)

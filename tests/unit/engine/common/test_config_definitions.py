@@ -49,6 +49,11 @@ STARTED_WITH = {
 }
 # With eligible leader replicas enabled, Kafka stores this setting for all brokers.
 DYNAMIC_DEFAULT = {"min.insync.replicas": "1"}
+NEW_IN_4_4 = (
+    *("errors.deadletterqueue.", "group.streams.assignors", "group.streams.rack.", "group.streams.topology.", "max.decompressed."),
+    *("log.remote.copy.lag.", "remote.copy.lag.", "sasl.oauthbearer.allow.unverified."),
+)
+"""The descriptions are those of Kafka 4.3.1. The oracle's test of settings compares these too."""
 
 
 def told(entries: tuple[ConfigEntry, ...]) -> dict[str, str]:
@@ -71,16 +76,14 @@ def test_a_broker_describes_itself_as_apache_kafka_does() -> None:
     ours = told(broker_config_view(BrokerConfig(STARTED_WITH).with_dynamic(DYNAMIC_DEFAULT, {})))
     theirs = golden("configs-broker.txt")
     # The paths were removed from Kafka's output.
-    newer = ("errors.deadletterqueue.", "group.streams.assignors", "group.streams.rack.", "group.streams.topology.")
-    assert set(ours) - set(theirs) == {"log.dir", "log.dirs", *(name for name in ours if name.startswith(newer))}
+    assert set(ours) - set(theirs) == {"log.dir", "log.dirs", *(name for name in ours if name.startswith(NEW_IN_4_4))}
     assert {name: ours[name] for name in theirs} == theirs
 
 
 @needs_oracle
 def test_a_topic_is_described_as_apache_kafka_does() -> None:
     ours = told(topic_config_view(BrokerConfig(STARTED_WITH).with_dynamic(DYNAMIC_DEFAULT, {}), {}))
-    del ours["errors.deadletterqueue.group.enable"]  # new in Kafka 4.4
-    assert ours == golden("configs-topic.txt")
+    assert {name: line for name, line in ours.items() if not name.startswith(NEW_IN_4_4)} == golden("configs-topic.txt")
 
 
 def test_every_public_setting_has_a_description_and_a_valid_default() -> None:

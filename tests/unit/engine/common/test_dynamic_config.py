@@ -136,11 +136,11 @@ def test_all_settings_except_read_only_ones_are_dynamic() -> None:
         ({"consumer.session.timeout.ms": "x"}, "Invalid value x for configuration consumer.session.timeout.ms: Not a number of type INT"),
         (
             {"consumer.session.timeout.ms": "1000"},
-            "consumer.session.timeout.ms must be greater than or equal to group.consumer.min.session.timeout.ms",
+            "consumer.session.timeout.ms must be in the range 45000 to 60000 inclusive.",
         ),
         (
             {"share.record.lock.duration.ms": "70000"},
-            "share.record.lock.duration.ms must be less than or equal to group.share.max.record.lock.duration.ms",
+            "share.record.lock.duration.ms must be in the range 15000 to 60000 inclusive.",
         ),
     ],
 )

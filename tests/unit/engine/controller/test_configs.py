@@ -253,6 +253,5 @@ def test_settings_without_effect_are_logged_when_they_are_set(lab: ControllerHar
     lab.assigned("tiered", [1], remote_log_copy_disable="true")
     assert [record.message for record in caplog.records if record.levelname == "WARNING"] == [
         "topic orders: known, but without effect here: local.retention.ms",
-        "group readers: known, but without effect here: share.session.timeout.ms",
         "topic tiered: known, but without effect here: remote.log.copy.disable",
     ]

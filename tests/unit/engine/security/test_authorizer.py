@@ -46,6 +46,8 @@ def authorizer_with(*acls: Acl, is_open: bool = False, is_caught_up: bool = True
         ([acl("alice", "Write", "Topic", "orders", prefixed=True)], None),
         ([acl("alice", "Read", "Topic", "orders", host="127.0.0.1")], None),
         ([acl("alice", "Read", "Topic", "orders", host="192.0.2.1")], "not_allowed"),
+        *(([acl("alice", "Read", "Topic", "orders", host=host)], None) for host in ("127.0.0.0/8", "127.0.0.1/32", "127.9.9.9/8")),
+        *(([acl("alice", "Read", "Topic", "orders", host=host)], "not_allowed") for host in ("192.0.2.0/24", "::/0", "127.0.0.0/x")),
         ([acl("alice", "Create", "Topic", "orders"), acl("bob", "All", "Topic", "orders")], "not_allowed"),
         ([acl("alice", "All", "Topic", "ord"), acl("alice", "All", "Topic", "*", prefixed=True), acl("*", "All", "Group", "*")], "no_acl"),
         ([acl("alice", "Describe", "Topic", "orders"), acl("*", "All", "Topic", "o", prefixed=True, deny=True)], "denied"),

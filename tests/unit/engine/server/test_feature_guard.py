@@ -13,7 +13,7 @@ from kafkalab.engine.server.feature_guard import FeatureGuard
     ("name", "level", "is_controller", "why"),
     [
         ("metadata.version", 30, False, None),
-        ("metadata.version", 31, False, "the cluster is at metadata.version 31, and this program works at 7 to 30"),
+        ("metadata.version", 34, False, "the cluster is at metadata.version 34, and this program works at 7 to 33"),
         ("group.version", 1, True, None),
         ("group.version", 2, True, "the cluster is at group.version 2, and this program works at 0 to 1"),
         ("group.version", 2, False, None),

@@ -1,0 +1,53 @@
+"""The question before the feature levels of an earlier version's cluster are raised: what that brings, and that it is final."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from kafkalab.engine.client.features import Feature, describe_features, upgrade_of
+from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.language import tr, translatable
+from kafkalab.ui.shell.changes.change_dialog import confirm
+from kafkalab.ui.shell.changes.query import Query
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.questions import Order
+from kafkalab.ui.widgets.form import FormDialog
+
+_GAINS: Final = {
+    ("metadata.version", 32): translatable("ACLs for ranges of addresses"),
+    ("metadata.version", 33): translatable("removed controllers are unregistered"),
+    ("eligible.leader.replicas.version", 1): translatable("safe elections of leaders outside the ISR"),
+    ("group.version", 1): translatable("the consumer protocol of KIP-848"),
+    ("share.version", 1): translatable("share groups"),
+    ("share.version", 2): translatable("dead-letter queues"),
+    ("streams.version", 1): translatable("streams groups"),
+    ("transaction.version", 2): translatable("a new producer epoch for each transaction"),
+}
+
+
+def ask_to_upgrade(context: WindowContext, order: Order | None) -> None:
+    """Read the present levels, and ask."""
+
+    def tell(text: str) -> None:
+        FormDialog(context.window, tr("Upgrade the cluster"), note=text).open()
+
+    def ask(features: list[Feature]) -> None:
+        if not (levels := upgrade_of(features)):
+            tell(tr("This cluster has the feature levels of a new one already."))
+            return
+        lines = [_line(one, levels[one.name]) for one in features if one.name in levels]
+        final = tr(
+            "This cannot be undone: earlier versions of KafkaLab and of Apache Kafka cannot open the cluster's folder afterwards. "
+            "Nodes and clients keep running, and all records stay."
+        )
+        tool = ["kafka-features", "upgrade", *(word for name, level in levels.items() for word in ("--feature", f"{name}={level}"))]
+        confirm(context, call("upgrade"), tr("Upgrade"), "\n".join(lines), note=f"▲ {final}", tool=tool)
+
+    if order is not None:
+        order.withdraw()
+    Query(context, context, tell).ask(describe_features, ask)
+
+
+def _line(feature: Feature, level: int) -> str:
+    gains = [tr(text) for (name, since), text in _GAINS.items() if name == feature.name and feature.level < since <= level]
+    return f"{feature.name} {feature.text(feature.level)} → {feature.text(level)}: {', '.join(gains)}"
