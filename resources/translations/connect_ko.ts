@@ -525,8 +525,8 @@
       <translation>실패한 것만 재시작</translation>
     </message>
     <message>
-      <source>The other workers take over after scheduled.rebalance.max.delay.ms, by default 5 minutes, unless it comes back.</source>
-      <translation>이 워커가 돌아오지 않으면 scheduled.rebalance.max.delay.ms(기본값 5분) 뒤에 다른 워커가 이어받습니다.</translation>
+      <source>Unless it returns, the others take over after scheduled.rebalance.max.delay.ms (KafkaLab: 10 s, Kafka: 5 min).</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>A worker of {name} has left the group.</source>

@@ -1528,6 +1528,18 @@
       <translation>투표자에서 제거하고 영구히 중지합니다.</translation>
     </message>
     <message>
+      <source>Raising the feature levels</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Upgrade the cluster</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Raises the feature levels to those of a new cluster. This cannot be undone.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>KafkaLab is only a client of this cluster. It can change nodes, links and disks only in clusters that it runs itself.</source>
       <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
     </message>
@@ -3181,8 +3193,8 @@
       <translation>별표는 이름 전체일 때만 모든 토픽과 일치합니다. 접두사를 쓰려면 별표를 빼고 접두사 ACL로 만드세요.</translation>
     </message>
     <message>
-      <source>The host must be one IP address, or * for all: Kafka does not match host names or ranges.</source>
-      <translation>호스트는 IP 주소 하나이거나 전체를 뜻하는 *여야 합니다. Kafka는 이름이나 범위를 비교하지 않습니다.</translation>
+      <source>The host must be an IP address, a range such as 10.0.0.0/8, or * for all: Kafka does not match host names.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>Kafka compares hosts as text. Write this one as {host}.</source>

@@ -23,6 +23,10 @@
       <source>Features</source>
       <translation>기능</translation>
     </message>
+    <message>
+      <source>This cluster has lower feature levels than a new one.</source>
+      <translation type="unfinished" />
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/settings/editor.py</name>
@@ -101,6 +105,10 @@
       <source>Settings of all brokers</source>
       <translation>모든 브로커의 설정</translation>
     </message>
+    <message>
+      <source>Upgrade the cluster…</source>
+      <translation type="unfinished" />
+    </message>
   </context>
   <context>
     <name>kafkalab/ui/features/settings/questions.py</name>
@@ -150,6 +158,57 @@
     <message>
       <source>Segments, the next to be deleted first</source>
       <translation>세그먼트(삭제될 순서)</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/settings/upgrade.py</name>
+    <message>
+      <source>ACLs for ranges of addresses</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>removed controllers are unregistered</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>safe elections of leaders outside the ISR</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>the consumer protocol of KIP-848</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>share groups</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>dead-letter queues</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>streams groups</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>a new producer epoch for each transaction</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Upgrade the cluster</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>This cluster has the feature levels of a new one already.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>This cannot be undone: earlier versions of KafkaLab and of Apache Kafka cannot open the cluster's folder afterwards. Nodes and clients keep running, and all records stay.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Upgrade</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
