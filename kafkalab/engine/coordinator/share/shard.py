@@ -71,8 +71,8 @@ class _Stored:
     snapshot_epoch: int = 0
     updates: int = 0
     """How many follow the last snapshot."""
-    fencing_epoch: int = UNSET
-    """The highest leader epoch so far. It outlasts a reset, which unsets that of the state."""
+    fencing_epoch: int = 0
+    """The highest leader epoch so far. It outlasts a reset, after which that of the state is 0."""
     is_unreadable: bool = False
 
 
@@ -164,24 +164,25 @@ class ShareShard:
     def initialize(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
         """Begin at the given offset, with no records in flight."""
         if (stored := self._stored.get(key)) is not None:
-            _fence(stored, asked)
+            _fence(stored, asked._replace(leader_epoch=stored.fencing_epoch))
             if (asked.state_epoch, asked.start_offset) == (stored.state.state_epoch, UNSET) and not stored.is_unreadable:
                 # A repeated request may arrive after consumers have begun.
                 return None, asked
-        return self._snapshot(key, asked._replace(delivery_complete_count=UNSET if asked.start_offset == UNSET else 0)), asked
+        complete = UNSET if asked.start_offset == UNSET else 0
+        return self._snapshot(key, asked._replace(delivery_complete_count=complete, leader_epoch=0)), asked
 
     def read(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
         """The state for a partition's leader. From now on, earlier leaders cannot write."""
         stored = self._existing(key, "Read")
         state = stored.state._replace(leader_epoch=asked.leader_epoch)
         _fence(stored, state)
-        return None if asked.leader_epoch in (UNSET, stored.fencing_epoch) else self.write(key, state._replace(batches=()))[0], state
+        return None if asked.leader_epoch == stored.fencing_epoch else self.write(key, state._replace(batches=()))[0], state
 
     def write(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
         """Add batches, and move the start offset forwards. A request that was overtaken by a later one takes nothing back."""
         stored = self._existing(key, "Write")
         _fence(stored, asked)
-        newer = stored.state if asked.start_offset < stored.state.start_offset else asked
+        newer = max(stored.state, asked, key=lambda state: (state.start_offset, state.delivery_complete_count))
         update = ShareUpdateValue(
             snapshot_epoch=stored.snapshot_epoch,
             leader_epoch=asked.leader_epoch,
@@ -266,7 +267,9 @@ def _updated(state: ShareState, update: ShareUpdateValue) -> ShareState:
 
 
 def _fence(stored: _Stored, asked: ShareState) -> None:
-    if UNSET != asked.leader_epoch < stored.fencing_epoch:
+    if min(asked.leader_epoch, asked.state_epoch) < 0:
+        raise ApiError(Errors.INVALID_REQUEST, "An epoch cannot be a negative number.")
+    if asked.leader_epoch < stored.fencing_epoch:
         raise ApiError(Errors.FENCED_LEADER_EPOCH)
-    if UNSET != asked.state_epoch < stored.state.state_epoch:
+    if asked.state_epoch < stored.state.state_epoch:
         raise ApiError(Errors.FENCED_STATE_EPOCH)

@@ -145,6 +145,10 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
         for member in members:
             self._delete_member(change, member)
         self._next_epoch(change)
+        if (group := change.group).is_empty:
+            # So the next member does not wait for the assignment interval.
+            metadata = records.TargetAssignmentMetadata(assignment_epoch=group.epoch, assignment_timestamp=0)
+            change.put(records.ShareGroupTargetAssignmentMetadataKey(group.group_id), metadata)
 
     # --- states at the share coordinator ---------------------------------------------------------
 
