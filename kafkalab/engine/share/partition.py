@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.delayed_fetch import FetchOperation
     from kafkalab.engine.replica.fetch_item import FetchItem
     from kafkalab.engine.replica.partition import HostedPartition
-    from kafkalab.engine.share.dead_letters import DeadLetterWriter
     from kafkalab.engine.share.settings import DeliverySettings
 
 log = logging.getLogger(__name__)
@@ -60,13 +59,19 @@ class AcknowledgedRun(NamedTuple):
     kind: int  # an AcknowledgeType
 
 
+class DeadLetterSink(Protocol):
+    def write(self, share: SharePartition, runs: Sequence[OffsetRun], on_done: Callable[[int, str], None]) -> None: ...
+
+
 class SharePartitionHost(Protocol):
     """What a share-partition needs from its broker."""
 
     clock: Clock
     store: ShareStateClient
-    dead_letters: DeadLetterWriter
     on_settled: Callable[[str, HostedPartition, Sequence[OffsetRun]], None]
+
+    @property
+    def dead_letters(self) -> DeadLetterSink: ...
 
     def changed(self, share: SharePartition) -> None:
         """Its state has changed; it may be idle or closed now."""
