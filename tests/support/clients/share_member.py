@@ -55,6 +55,18 @@ class ShareMember:
         return Errors(response.error_code or rows(response)[index].error_code)
 
 
+def join(ask: Ask, group_id: str, topic: str) -> uuid.UUID:
+    """Have the group's state of a topic initialized, which takes a member that subscribes to it. Returns the topic's id."""
+
+    def assigned() -> uuid.UUID | None:
+        ask(ApiKey.FIND_COORDINATOR, 4, {"coordinator_keys": [group_id]})
+        body = {"group_id": group_id, "member_id": "joined", "subscribed_topic_names": [topic]}
+        assignment = ask(ApiKey.SHARE_GROUP_HEARTBEAT, 1, body).assignment
+        return assignment.topic_partitions[0].topic_id if assignment and assignment.topic_partitions else None
+
+    return wait_for(assigned, "an assignment")
+
+
 def rows(response: Any) -> dict[int, Any]:
     return {row.partition_index: row for topic in response.responses for row in topic.partitions}
 
