@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass, field, replace
 from typing import Final, NamedTuple, TypeVar
 
@@ -35,13 +35,13 @@ RETRY_S: Final = 120.0
 """Kafka's delivery.timeout.ms, in which a single broker can restart."""
 WORKERS: Final = 4
 PROGRESS_EVERY_S: Final = 0.1
-CREATING: Final = translatable("Creating topics")
+PREPARING: Final = translatable("Preparing topics")
 COPYING: Final = translatable("Copying records")
 COMPARING: Final = translatable("Comparing both sides")
 
 
 class CopyProgress(NamedTuple):
-    """``done`` and ``total`` count topics while they are created, and then the source's offsets."""
+    """``done`` and ``total`` count topics while they are prepared, and then the source's offsets."""
 
     stage: str
     done: int
@@ -108,7 +108,7 @@ class _CopyRun:
         self._batch_bytes_max: dict[str, int] = {}
         self._suspending: list[CopiedTopic] = []
         self._failures: list[BaseException] = []
-        self._stage, self._total, self._progress_due_s = CREATING, len(plan.topics), 0.0
+        self._stage, self._total, self._progress_due_s = PREPARING, len(plan.topics), 0.0
         self._done: dict[object, int] = {}
 
     def run(self) -> CopyReport:
@@ -154,7 +154,10 @@ class _CopyRun:
         self._stage, self._total, self._done, self._progress_due_s = stage, total, {}, 0.0
         with ThreadPoolExecutor(WORKERS, "kafkalab-copy") as pool:
             try:
-                list(pool.map(guarded, items))
+                running = {pool.submit(guarded, item) for item in items}
+                # On Windows, Ctrl+C does not reach a wait without a time limit.
+                while running:
+                    running = wait(running, PROGRESS_EVERY_S).not_done
             except KeyboardInterrupt as interrupt:
                 self._failures.append(interrupt)
         if self._failures:
@@ -184,7 +187,7 @@ class _CopyRun:
                 bookmarks = load_bookmarks(target, plan.bookmark_group)
         # This client cannot be cancelled: a new topic without its bookmarks would count as another's.
         with plan.target.client(TIMEOUT_S, None) as steady:
-            self._each(CREATING, len(plan.topics), plan.topics, lambda topic: self._prepare_topic(replace(topic), bookmarks, steady))
+            self._each(PREPARING, len(plan.topics), plan.topics, lambda topic: self._prepare_topic(replace(topic), bookmarks, steady))
 
     def _prepare_topic(self, topic: CopiedTopic, stored: Mapping[TopicPartition, Bookmark], target: KafkaClient) -> None:
         name, group, is_new = topic.name, self._plan.bookmark_group, topic.target_id is None

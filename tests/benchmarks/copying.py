@@ -5,12 +5,14 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import statistics
 import subprocess
 import sys
 import time
 from contextlib import suppress
+from pathlib import Path
 
 import psutil
 
@@ -56,6 +58,8 @@ def take_away(lab: Lab, count: int) -> None:
 
 
 def main(records: int = 4_000_000, runs: int = 3) -> None:
+    # As for users, without Hypothesis, which kio imports where it is installed.
+    os.environ["PYTHONPATH"] = str(Path(__file__).parents[1] / "support" / "not_for_children")
     has_kcat = shutil.which("kcat") is not None
     options = {"combined": True, "isolation": "process", "capture_mb": 0}
     with Lab(1, 1, **options) as source, Lab(1, 1, **options) as target, KafkaClient(source.bootstrap_servers, "bench") as client:
