@@ -40,7 +40,7 @@ from kafkalab.tools.operations.lookups import commas, partition_order, partition
 if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import StreamsGroupDescribeRequest, StreamsGroupDescribeResponse
 
-_STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
+_STATE_COLUMNS: Final = "GROUP:15+, COORDINATOR (ID):25+, ASSIGNOR:15+, STATE:25, GROUP-EPOCH:15?, TARGET-ASSIGNMENT-EPOCH:25?, #MEMBERS:0"
 _MEMBER_COLUMNS: Final = (
     "GROUP:15+, TARGET-ASSIGNMENT-EPOCH:25?, TOPOLOGY-EPOCH:14?, MEMBER:15+, MEMBER-PROTOCOL:15?, MEMBER-EPOCH:15?, "
     "PROCESS:15+, CLIENT-ID:15+, ASSIGNMENTS:0"
@@ -114,7 +114,9 @@ class _StreamsGroups(NewerGroupTool):
             if self.call.has("state"):
                 if not group.members:
                     self.call.print(f"\nError: Streams group '{group.group_id}' has no active members.", style="warning")
-                self.table(_STATE_COLUMNS, [self.state_row(group, " ")], gap=False)
+                # Brokers and tools before 4.4 know no assignor.
+                columns = _STATE_COLUMNS if group.assignor_name else _STATE_COLUMNS.replace("ASSIGNOR:15+, ", "")
+                self.table(columns, [{**self.state_row(group, " "), "ASSIGNOR": group.assignor_name}], gap=False)
             elif not group.members:
                 way = "--reset-offsets --all-input-topics --to-current --dry-run"
                 self.call.hint(f"Streams group '{group.group_id}' has no members. {way} shows its offsets.")
@@ -260,7 +262,8 @@ def _run(call: ToolCall) -> int:
     if action != "reset-offsets" and call.has("dry-run", "execute"):
         raise UsageError("Only Option [reset-offsets] accepts [execute] or [dry-run]")
     call.forbid("input-topic", "list", "describe")
-    return _StreamsGroups(call).run(action)
+    tool = _StreamsGroups(call)
+    return tool.run(action) or int(call.has("topology") and tool.has_failed)
 
 
 COMMAND: Final = ToolCommand(

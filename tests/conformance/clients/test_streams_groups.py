@@ -11,7 +11,7 @@ from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.apis import ApiKey
 from tests.support.clients.operations import results_at, run_at
 from tests.support.clients.raw_client import RawClient
-from tests.support.clients.stream_thread import StreamThread, statuses, word_count
+from tests.support.clients.stream_thread import NODES, StreamThread, statuses, word_count
 from tests.support.waiting import wait_for
 
 SETTINGS = {
@@ -19,11 +19,6 @@ SETTINGS = {
     "group.streams.initial.rebalance.delay.ms": "0",
     "group.streams.assignment.interval.ms": "0",
 }
-NODES = [
-    {"name": "in", "node_type": 1, "source_topics": ["orders"], "successors": ["count"]},
-    {"name": "count", "node_type": 2, "stores": ["counts"], "successors": ["out"]},
-    {"name": "out", "node_type": 3, "sink_topic": "counted"},
-]
 DESCRIBED = """\
 Topologies:
    Sub-topology: 0

@@ -110,7 +110,9 @@ def conversation(cluster: MixedCluster, group: str) -> list[object]:
     settle(first)
     (member,) = first.described().members
     member.member_epoch = 0  # It depends on whether both internal topics appeared at once.
-    heard += [repr(member), repr(first.described().topology), repr(first.beat(endpoint_information_epoch=-1).partitions_by_user_endpoint)]
+    (served,) = first.beat(endpoint_information_epoch=-1).partitions_by_user_endpoint
+    served.active_partitions = sorted(map(repr, served.active_partitions))  # Kafka 4.4 has them in a hash table.
+    heard += [repr(member), repr(first.described().topology), repr(served)]
     second = thread(cluster, "b", group)
     note(second.join(topology=word_count(group, "payments")))
     note(second.join())

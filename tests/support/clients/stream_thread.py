@@ -12,6 +12,12 @@ from kafkalab.engine.protocol.apis import ApiKey
 
 Ask = Callable[[Any, int, Mapping[str, Any]], Any]
 """Sends a request to the coordinator: key, version, body."""
+NODES = [
+    {"name": "in", "node_type": 1, "source_topics": ["orders"], "successors": ["count"]},
+    {"name": "count", "node_type": 2, "stores": ["counts"], "successors": ["out"]},
+    {"name": "out", "node_type": 3, "sink_topic": "counted"},
+]
+"""Of the description of a topology."""
 
 
 def word_count(group: str = "g", source: str = "orders") -> dict[str, Any]:

@@ -18,7 +18,7 @@ DETAIL_LENGTH_MAX: Final = 500
 
 
 class _NotReady(ClientDiagnosis):
-    """A status in the coordinator's answers. The group's level would not do: a thread that hears it may leave at once."""
+    """A status in the coordinator's answers. A thread that hears it soon fails, and the finding outlasts the thread."""
 
     apis = (ApiKey.STREAMS_GROUP_HEARTBEAT,)
     status: ClassVar[StreamsStatusCode]

@@ -312,6 +312,10 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         for member in members:
             self._delete_member(change, member)
         change.put(StreamsGroupMetadataKey(group.group_id), replace(group.metadata, epoch=group.epoch + 1))
+        if group.is_empty:
+            # So the next member does not wait for the assignment interval.
+            metadata = TargetAssignmentMetadata(assignment_epoch=group.epoch, assignment_timestamp=0)
+            change.put(StreamsGroupTargetAssignmentMetadataKey(group.group_id), metadata)
 
 
 def _updated(before: StreamsMember, caller: Caller, request: StreamsGroupHeartbeatRequest) -> StreamsMember:
