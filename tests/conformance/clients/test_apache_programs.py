@@ -30,12 +30,18 @@ pytestmark = [
 WAIT_S: Final = 180.0
 PARTITIONS: Final = 4
 RECORDS: Final = 100
+SMOKE_RECORDS: Final = 2_000
+SHORT_STREAMS_SESSIONS: Final = {
+    f"group.streams.{bound}{name}": value
+    for bound in ("", "min.")
+    for name, value in (("session.timeout.ms", "10000"), ("heartbeat.interval.ms", "500"))
+}
 SMOKE_TOPICS: Final = "data echo max min min-suppressed min-raw dif sum sws-raw sws-suppressed cnt avg tagg fk"
 
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with Lab(controllers=1, config=SHORT_SESSIONS | PATIENT_FAILOVER) as running:
+    with Lab(controllers=1, config=SHORT_SESSIONS | PATIENT_FAILOVER | SHORT_STREAMS_SESSIONS) as running:
         yield running
 
 
@@ -154,34 +160,59 @@ def test_the_smoke_test_of_kafka_streams_passes_exactly_once(lab: Lab, tmp_path:
 
 
 def test_the_smoke_test_passes_in_a_streams_group(lab: Lab, tmp_path: Path) -> None:
-    """``KAFKA_VERSION`` chooses the client, and ``KAFKALAB_STREAMS_GUARANTEE`` its ``processing.guarantee``."""
+    """Of three instances one is killed and one closed; the coordinator is killed, and after its return another broker.
+
+    ``KAFKA_VERSION`` chooses the client, and ``KAFKALAB_STREAMS_GUARANTEE`` its ``processing.guarantee``.
+    """
     for topic in SMOKE_TOPICS.split():
         lab.create_topic(topic, partitions=2, replication_factor=3)
+    guarantee = os.environ.get("KAFKALAB_STREAMS_GUARANTEE", "exactly_once_v2")
     settings = {
         "bootstrap.servers": lab.bootstrap_servers,
         "group.protocol": "streams",
-        "processing.guarantee": os.environ.get("KAFKALAB_STREAMS_GUARANTEE", "exactly_once_v2"),
+        "processing.guarantee": guarantee,
         "replication.factor": 3,
         "commit.interval.ms": 500,
-        "transaction.timeout.ms": 60_000,
+        "transaction.timeout.ms": 30_000,
     }
-    files = [properties(tmp_path / f"{name}.properties", settings | {"state.dir": (tmp_path / name).as_posix()}) for name in ("a", "b")]
-    # The client's jars come first. The application's classes are only in the tests of the followed release.
-    jars = os.pathsep.join(apache_kafka.classpath(one, "streams-tests") for one in (apache_kafka.VERSION, apache_kafka.FOLLOWED_VERSION))
+    doomed, *files = (
+        properties(tmp_path / f"{name}.properties", settings | {"client.id": name, "state.dir": (tmp_path / name).as_posix()})
+        for name in ("doomed", "closed", "last")
+    )
+    # The client's jars come first. Maven has the application's classes only in the tests of 4.3.
+    jars = os.pathsep.join(apache_kafka.classpath(one, "streams-tests") for one in (apache_kafka.VERSION, "4.3.1"))
     source = Path(__file__).parents[1] / "java" / "StreamsSmoke.java"
-    command = apache_kafka.java_client(str(source), lab.bootstrap_servers, *files, jars=jars)
-    command.insert(1, f"-Djava.io.tmpdir={tmp_path}")
+    drive = apache_kafka.java_client(str(source), lab.bootstrap_servers, *files, jars=jars)
+    process = apache_kafka.java_client("org.apache.kafka.streams.tests.StreamsSmokeTest", doomed, "process", jars=jars)
+    for command in (drive, process):
+        command[1:1] = [f"-Djava.io.tmpdir={tmp_path}", "-Dinput.seconds=40"]
 
     def facts() -> StreamsFacts:
-        level = lab.hub.levels()[GroupKey("SmokeTest")]
-        assert isinstance(level, GroupLevel) and level.streams is not None
-        return level.streams
+        level = lab.hub.levels().get(GroupKey("SmokeTest"))
+        return level.streams if isinstance(level, GroupLevel) and level.streams else StreamsFacts()
 
-    with Program(command, tmp_path / "smoke.log") as smoke:
-        wait_for(lambda: lab.describe().partition("echo", 0).high_watermark > 50 or not smoke.is_running, "the first results", WAIT_S)
-        assert len({member.process_id for member in facts().members}) == 2
-        lab.kill(coordinator(lab, "SmokeTest", GROUP_KEY))
+    def wait_for_more_results() -> None:
+        def written() -> int:
+            return sum(lab.describe().partition("echo", number).high_watermark for number in range(2))
+
+        before = written()
+        wait_for(lambda: written() > min(before + 50, SMOKE_RECORDS - 1), "more results", WAIT_S)
+
+    with Program(process, tmp_path / "instance.log") as instance, Program(drive, tmp_path / "smoke.log") as smoke:
+        wait_for(lambda: len({one.process_id for one in facts().members if one.active}) == 3, "three instances have tasks", WAIT_S)
+        wait_for(lambda: "REBALANCING -> RUNNING" in instance.said, "the instance runs", WAIT_S)
+        wait_for_more_results()
+        instance.kill()
+        first = coordinator(lab, "SmokeTest", GROUP_KEY)
+        lab.kill(first)
+        wait_for_more_results()
+        lab.restart(first)
+        lab.wait_until_healthy(WAIT_S)
+        lab.kill(first % 3 + 1)
         smoke.finish(2 * WAIT_S)
-        assert {"ALL-RECORDS-DELIVERED", "SUCCESS"} <= set(smoke.said.splitlines())
+        said = set(smoke.said.splitlines())
+        # Kafka's own system test accepts the same.
+        assert "ALL-RECORDS-DELIVERED" in said
+        assert "SUCCESS" in said or (guarantee == "at_least_once" and "PROCESSED-MORE-THAN-GENERATED" in said)
     # Clients send the description since 4.4, and the second coordinator has asked for it again.
     assert bool(facts().processors) == (apache_kafka.VERSION >= "4.4")
