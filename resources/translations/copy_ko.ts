@@ -144,7 +144,7 @@
   <context>
     <name>kafkalab/copy/running.py</name>
     <message>
-      <source>Creating topics</source>
+      <source>Preparing topics</source>
       <translation type="unfinished" />
     </message>
     <message>
