@@ -5,15 +5,15 @@
     <name>kafkalab/ui/features/copying/dialog.py</name>
     <message>
       <source>Copy to another cluster</source>
-      <translation type="unfinished" />
+      <translation>다른 클러스터로 복사</translation>
     </message>
     <message>
       <source>Copy from another cluster</source>
-      <translation type="unfinished" />
+      <translation>다른 클러스터에서 복사</translation>
     </message>
     <message>
       <source>Show the plan</source>
-      <translation type="unfinished" />
+      <translation>계획 보기</translation>
     </message>
     <message>
       <source>Bootstrap servers</source>
@@ -33,7 +33,7 @@
     </message>
     <message>
       <source>all, or names like orders, shop.*</source>
-      <translation type="unfinished" />
+      <translation>전체, 또는 orders, shop.* 같은 이름</translation>
     </message>
     <message>
       <source>Records</source>
@@ -41,23 +41,23 @@
     </message>
     <message>
       <source>No records</source>
-      <translation type="unfinished" />
+      <translation>레코드 없음</translation>
     </message>
     <message>
       <source>All records</source>
-      <translation type="unfinished" />
+      <translation>모든 레코드</translation>
     </message>
     <message>
       <source>The last of each partition</source>
-      <translation type="unfinished" />
+      <translation>각 파티션의 마지막 레코드</translation>
     </message>
     <message>
       <source>Those since a time</source>
-      <translation type="unfinished" />
+      <translation>특정 시각 이후의 레코드</translation>
     </message>
     <message>
       <source>How many</source>
-      <translation type="unfinished" />
+      <translation>개수</translation>
     </message>
     <message>
       <source>Since</source>
@@ -65,11 +65,11 @@
     </message>
     <message>
       <source>Offsets of groups</source>
-      <translation type="unfinished" />
+      <translation>그룹의 오프셋</translation>
     </message>
     <message>
       <source>none; * for all, or names</source>
-      <translation type="unfinished" />
+      <translation>없음; 전체는 *, 또는 이름</translation>
     </message>
     <message>
       <source>Replicas</source>
@@ -77,23 +77,23 @@
     </message>
     <message>
       <source>As at the source</source>
-      <translation type="unfinished" />
+      <translation>원본과 같게</translation>
     </message>
     <message>
       <source>Copy ACLs</source>
-      <translation type="unfinished" />
+      <translation>ACL 복사</translation>
     </message>
     <message>
       <source>Append to topics that the target already has</source>
-      <translation type="unfinished" />
+      <translation>대상에 이미 있는 토픽에 추가</translation>
     </message>
     <message>
       <source>Nothing is changed before you have seen the plan.</source>
-      <translation type="unfinished" />
+      <translation>계획을 보기 전에는 아무것도 바뀌지 않습니다.</translation>
     </message>
     <message>
       <source>Plan and report</source>
-      <translation type="unfinished" />
+      <translation>계획과 결과</translation>
     </message>
     <message>
       <source>Close</source>
@@ -101,38 +101,38 @@
     </message>
     <message>
       <source>{name} is saved as read-only. To allow changes, edit it on the page of clusters.</source>
-      <translation type="unfinished" />
+      <translation>{name} 클러스터는 읽기 전용으로 저장되어 있습니다. 변경을 허용하려면 클러스터 페이지에서 편집하세요.</translation>
     </message>
     <message>
       <source>Reading both clusters…</source>
-      <translation type="unfinished" />
+      <translation>두 클러스터를 읽는 중…</translation>
     </message>
     <message>
       <source>Copying…</source>
-      <translation type="unfinished" />
+      <translation>복사 중…</translation>
     </message>
     <message>
       <source>Start the copy</source>
-      <translation type="unfinished" />
+      <translation>복사 시작</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/features/copying/feature.py</name>
     <message>
       <source>Copy to…</source>
-      <translation type="unfinished" />
+      <translation>다른 클러스터로 복사…</translation>
     </message>
     <message>
       <source>Copies topics, records, offsets and ACLs to another cluster</source>
-      <translation type="unfinished" />
+      <translation>토픽, 레코드, 오프셋, ACL을 다른 클러스터로 복사합니다</translation>
     </message>
     <message>
       <source>Copy from…</source>
-      <translation type="unfinished" />
+      <translation>다른 클러스터에서 복사…</translation>
     </message>
     <message>
       <source>Copies topics, records, offsets and ACLs from another cluster into this one</source>
-      <translation type="unfinished" />
+      <translation>토픽, 레코드, 오프셋, ACL을 다른 클러스터에서 이 클러스터로 복사합니다</translation>
     </message>
   </context>
 </TS>
