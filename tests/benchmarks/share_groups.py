@@ -59,8 +59,9 @@ def records_per_second(bootstrap: str, group: str, consumers: int, records: int)
         with ShareConsumer({"bootstrap.servers": bootstrap, "group.id": group, "log_level": 3}) as consumer:
             consumer.subscribe([TOPIC])
             while sum(counts) < records and time.monotonic() < deadline:
-                if count := len(consumer.poll(0.1)):
-                    counts[number] += count
+                # At the end, consumers that close release their last records to the others.
+                if (messages := consumer.poll(0.1)) and sum(counts) < records:
+                    counts[number] += len(messages)
                     times.append(time.monotonic())
 
     with ThreadPoolExecutor(consumers) as pool:
