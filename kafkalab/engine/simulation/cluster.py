@@ -80,6 +80,7 @@ class SimCluster(SimEnvironment):
             "default.replication.factor": replication_factor,
             "offsets.topic.replication.factor": replication_factor,
             "transaction.state.log.replication.factor": replication_factor,
+            "share.coordinator.state.topic.replication.factor": replication_factor,
             **{key: setting_text(value) for key, value in (config or {}).items()},
         }
         for node_id, names in sorted(roles.items()):

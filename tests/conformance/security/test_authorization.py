@@ -102,6 +102,23 @@ def test_a_streams_application_needs_describe_on_its_topics_and_create_on_the_in
     assert errors_in(ours.ask("Describe", ApiKey.STREAMS_GROUP_DESCRIBE, {"group_ids": ["open-hidden"]})) == [REFUSED]
 
 
+def test_the_offsets_of_a_share_group_need_permissions_on_each_topic(ours: GuardedCluster) -> None:
+    def topics(partition: Any = None) -> list[dict[str, Any]]:
+        return [{"topic_name": name, **({} if partition is None else {"partitions": [partition]})} for name in ("secret", "open")]
+
+    alter = {"group_id": "open-queue", "topics": topics({"partition_index": 0, "start_offset": 0})}
+    ours.insist(ApiKey.ALTER_SHARE_GROUP_OFFSETS, alter)
+    for user, key, body in (
+        ("Read", ApiKey.ALTER_SHARE_GROUP_OFFSETS, alter),
+        ("Describe", ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": "open-queue", "topics": topics(0)}]}),
+        ("All", ApiKey.DELETE_SHARE_GROUP_OFFSETS, {"group_id": "open-queue", "topics": topics()}),
+    ):
+        assert errors_in(ours.ask(user, key, body)) == [REFUSED], key.name
+    everything = {"groups": [{"group_id": "open-queue", "topics": None}]}
+    assert "secret" in repr(ours.ask("admin", ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, everything))
+    assert "secret" not in repr(ours.ask("Describe", ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, everything))
+
+
 def test_deleting_by_id_tells_the_name_only_with_describe(cluster: GuardedCluster) -> None:
     cluster.create_topic("open-old")
     by_id = {"timeout": 30_000, "topics": [{"name": None, "topic_id": cluster.topic_ids["open-old"]}]}

@@ -56,6 +56,7 @@ SETTINGS: Final = {
     "group.consumer.assignment.interval.ms": "0",
     **dict.fromkeys(("default.replication.factor", "min.insync.replicas", "transaction.state.log.min.isr"), "1"),
     **{f"{topic}.{key}": "1" for topic in ("offsets.topic", "transaction.state.log") for key in ("num.partitions", "replication.factor")},
+    **{f"share.coordinator.state.topic.{key}": "1" for key in ("num.partitions", "replication.factor", "min.isr")},
 }
 
 

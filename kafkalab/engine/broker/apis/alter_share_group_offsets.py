@@ -20,7 +20,8 @@ if TYPE_CHECKING:
 
 def authorize(access: Access, request: AlterShareGroupOffsetsRequest) -> None:
     """Read on the group, and on each topic, which the handler checks."""
-    access.require(AclOperation.READ, ResourceType.GROUP, request.group_id)
+    if not access.allows(AclOperation.READ, ResourceType.GROUP, request.group_id):
+        raise ApiError(Errors.GROUP_AUTHORIZATION_FAILED, MESSAGES[ResourceType.GROUP])
 
 
 def handle(

@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 
 def authorize(access: Access, request: DeleteShareGroupOffsetsRequest) -> None:
     """Delete on the group, and Read on each topic, which the handler checks."""
-    access.require(AclOperation.DELETE, ResourceType.GROUP, request.group_id)
+    if not access.allows(AclOperation.DELETE, ResourceType.GROUP, request.group_id):
+        raise ApiError(Errors.GROUP_AUTHORIZATION_FAILED, MESSAGES[ResourceType.GROUP])
 
 
 def handle(

@@ -36,11 +36,11 @@ def handle(services: BrokerServices, ctx: RequestContext[Response.Body], request
     """Each group and each partition succeeds or fails separately."""
     if cause := why_disabled(services, ctx, "share"):
         raise ApiError(Errors.UNSUPPORTED_VERSION, cause)
-    gather(
-        range(len(request.groups)),
-        lambda index, answer: _describe_group(services, ctx, request.groups[index], answer),
-        lambda groups: ctx.respond({"groups": list(groups.values())}),
-    )
+
+    def start(index: int, answer: Callable[[Response.Group.Body], None]) -> None:
+        _describe_group(services, ctx, request.groups[index], answer)
+
+    gather(range(len(request.groups)), start, lambda groups: ctx.respond({"groups": list(groups.values())}))
 
 
 def _describe_group(

@@ -55,15 +55,12 @@ ZOOKEEPER_KEYS: Final = frozenset({*ZOOKEEPER_CONFIGS, *SERVER_KEYS})
 def lab_defaults(brokers: int) -> dict[str, str]:
     """The settings that differ from Kafka's defaults; the README lists them."""
     replication_factor = str(min(REPLICATION_FACTOR_MAX, brokers))
-    # One broker may be away.
-    min_isr = "2" if brokers >= REPLICATION_FACTOR_MAX else "1"
     return {
         "default.replication.factor": replication_factor,
         "offsets.topic.replication.factor": replication_factor,
         "transaction.state.log.replication.factor": replication_factor,
-        "transaction.state.log.min.isr": min_isr,
-        "share.coordinator.state.topic.replication.factor": replication_factor,
-        "share.coordinator.state.topic.min.isr": min_isr,
+        # One broker may be away.
+        "transaction.state.log.min.isr": "2" if brokers >= REPLICATION_FACTOR_MAX else "1",
         "group.initial.rebalance.delay.ms": "0",
     }
 
@@ -96,6 +93,10 @@ def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool
         ZooKeeperSettings.parse(ensemble_settings(config))
         # Kafka's default is twice as long. With one timeout, the failovers of the two modes can be compared.
         settings.setdefault("zookeeper.session.timeout.ms", str(session_ms))
+    else:
+        # So share groups work wherever consumer groups do, also with settings that were written before they existed.
+        factor = settings.setdefault("share.coordinator.state.topic.replication.factor", settings["offsets.topic.replication.factor"])
+        settings.setdefault("share.coordinator.state.topic.min.isr", "2" if int(factor) >= REPLICATION_FACTOR_MAX else "1")
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)
     return settings
 

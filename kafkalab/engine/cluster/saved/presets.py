@@ -32,6 +32,10 @@ _SHORT_TIMEOUTS: Final = {
     "group.consumer.heartbeat.interval.ms": "1000",
     "group.consumer.min.session.timeout.ms": "6000",
     "group.consumer.session.timeout.ms": "6000",
+    "group.share.min.heartbeat.interval.ms": "1000",
+    "group.share.heartbeat.interval.ms": "1000",
+    "group.share.min.session.timeout.ms": "6000",
+    "group.share.session.timeout.ms": "6000",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms": "2000",
 }
 _AS_IN_KAFKA: Final = {"default.replication.factor": "1", "group.initial.rebalance.delay.ms": "3000"}

@@ -19,6 +19,14 @@ def test_replication_fits_the_number_of_brokers(brokers: int, factor: str) -> No
     assert settings["transaction.state.log.min.isr"] == ("2" if factor == "3" else "1"), "one broker may be away"
 
 
+@pytest.mark.parametrize(
+    ("config", "brokers", "expected"), [({}, 1, "11"), ({}, 3, "32"), ({"offsets.topic.replication.factor": "2"}, 3, "21")]
+)
+def test_the_state_of_share_groups_is_replicated_like_offsets(config: dict[str, str], brokers: int, expected: str) -> None:
+    settings = node_settings(config, brokers)
+    assert [settings[f"share.coordinator.state.topic.{name}"] for name in ("replication.factor", "min.isr")] == list(expected)
+
+
 def test_what_is_asked_for_wins() -> None:
     assert node_settings({"default.replication.factor": "1"}, 3)["default.replication.factor"] == "1"
 
