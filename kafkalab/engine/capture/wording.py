@@ -9,6 +9,7 @@ from typing import Any, Final, Literal
 from kafkalab.engine.broker.response_errors import FoundError, find_errors
 from kafkalab.engine.capture.partitions import PartitionFacts, name_of_topic, partitions_of
 from kafkalab.engine.capture.row import Row
+from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.texts import one_line, translatable
 from kafkalab.engine.coordinator.group.embedded import assigned_partitions
@@ -21,6 +22,7 @@ from kafkalab.engine.telemetry.wording.voice import Voice
 
 ITEMS_NAMED_MAX: Final = 3
 SHOWN_FROM_MS: Final = 0.05
+_ACKNOWLEDGEMENTS: Final = {kind.value: kind.name.lower() for kind in AcknowledgeType}
 LISTED_OFFSETS: Final = {
     -1: translatable("latest"),
     -2: translatable("earliest"),
@@ -254,7 +256,7 @@ def _asked_leave(row: Row, request: Any, say: Voice) -> str:
 
 def _asked_member_heartbeat(row: Row, request: Any, say: Voice) -> str:
     if request.member_epoch == 0:
-        return say.tr("joins for {topics}").format(topics=_listed(row.topics, say) or request.subscribed_topic_regex or "")
+        return say.tr("joins for {topics}").format(topics=_listed(row.topics, say) or getattr(request, "subscribed_topic_regex", "") or "")
     return say.tr("leaves") if request.member_epoch < 0 else say.tr("epoch {epoch}").format(epoch=request.member_epoch)
 
 
@@ -263,6 +265,23 @@ def _asked_streams_heartbeat(row: Row, request: Any, say: Voice) -> str:
         return _asked_member_heartbeat(row, request, say)
     parts = () if request.topology is None else request.topology.subtopologies
     return say.tr("joins for {topics}").format(topics=_listed((topic for part in parts for topic in part.source_topics), say))
+
+
+def _offsets(ranges: Any, say: Voice) -> str:
+    return "–".join(map(say.number, dict.fromkeys((ranges.first_offset, ranges.last_offset))))
+
+
+def _asked_share(row: Row, request: Any, say: Voice) -> str:
+    """Such as ``jobs-0 @ 4–5 accept``, with the protocol's names for the acknowledgements."""
+    acknowledged = (
+        f"{name_of_topic(row, topic)}-{part.partition_index} @ {_offsets(one, say)} "
+        + "/".join(_ACKNOWLEDGEMENTS.get(kind, str(kind)) for kind in dict.fromkeys(one.acknowledge_types))
+        for topic in request.topics
+        for part in topic.partitions
+        for one in part.acknowledgement_batches
+    )
+    session = {0: say.tr("opens its share session"), -1: say.tr("ends its share session")}.get(request.share_session_epoch)
+    return "; ".join(filter(None, (_listed(acknowledged, say), session)))
 
 
 def _asked_configs(row: Row, request: Any, say: Voice) -> str:
@@ -292,6 +311,9 @@ _ASKED: Final[dict[int, _Words]] = {
     ApiKey.LEAVE_GROUP: _asked_leave,
     ApiKey.CONSUMER_GROUP_HEARTBEAT: _asked_member_heartbeat,
     ApiKey.STREAMS_GROUP_HEARTBEAT: _asked_streams_heartbeat,
+    ApiKey.SHARE_GROUP_HEARTBEAT: _asked_member_heartbeat,
+    ApiKey.SHARE_FETCH: _asked_share,
+    ApiKey.SHARE_ACKNOWLEDGE: _asked_share,
     ApiKey.API_VERSIONS: lambda row, request, say: f"{request.client_software_name} {request.client_software_version}".strip(),
     ApiKey.SASL_HANDSHAKE: lambda row, request, say: request.mechanism,
     ApiKey.INIT_PRODUCER_ID: lambda row, request, say: say.tr("a producer id") if request.producer_id < 0 else say.tr("a new epoch"),
@@ -332,6 +354,17 @@ def _answered_fetch(row: Row, response: Any, say: Voice) -> str:
     if getattr(row.decoded_request, "isolation_level", 0) and any(0 <= one.last_stable_offset < one.offset for one in partitions):
         return say.tr("no records: a transaction is open")
     return say.tr("no records")
+
+
+def _answered_share_fetch(row: Row, response: Any, say: Voice) -> str:
+    text = say.tr("{partition} @ {offsets}, delivery {count}")
+    acquired = (
+        text.format(partition=f"{name_of_topic(row, topic)}-{part.partition_index}", offsets=_offsets(one, say), count=one.delivery_count)
+        for topic in response.responses
+        for part in topic.partitions
+        for one in part.acquired_records
+    )
+    return _listed(acquired, say) or say.tr("no records")
 
 
 def _answered_metadata(row: Row, response: Any, say: Voice) -> str:
@@ -375,6 +408,8 @@ _ANSWERED: Final[dict[int, _Words]] = {
     ApiKey.SYNC_GROUP: lambda row, response, say: _assigned(assigned_partitions(response.assignment), say),
     ApiKey.CONSUMER_GROUP_HEARTBEAT: _answered_member_heartbeat,
     ApiKey.STREAMS_GROUP_HEARTBEAT: _answered_streams_heartbeat,
+    ApiKey.SHARE_GROUP_HEARTBEAT: _answered_member_heartbeat,
+    ApiKey.SHARE_FETCH: _answered_share_fetch,
     ApiKey.INIT_PRODUCER_ID: _answered_producer_id,
     ApiKey.END_TXN: _answered_producer_id,
 }

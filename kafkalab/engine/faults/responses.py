@@ -39,6 +39,8 @@ BY_ROWS: Final = frozenset(
         ApiKey.DESCRIBE_TRANSACTIONS,
         ApiKey.CONSUMER_GROUP_DESCRIBE,
         ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+        ApiKey.SHARE_FETCH,
+        ApiKey.SHARE_ACKNOWLEDGE,
     }
 )
 """The APIs in which one subject can fail while the others succeed."""

@@ -24,7 +24,7 @@ APIS: Final = tuple(spec.key for spec in API_SPECS.values() if (spec.on_broker o
 """The APIs that rules can break."""
 _APIS_OF_EFFECT: Final = {
     Effect.CORRUPT: (ApiKey.FETCH,),
-    Effect.EXPIRE: (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.STREAMS_GROUP_HEARTBEAT),
+    Effect.EXPIRE: (ApiKey.HEARTBEAT, ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.STREAMS_GROUP_HEARTBEAT, ApiKey.SHARE_GROUP_HEARTBEAT),
     Effect.FENCE: (ApiKey.END_TXN,),
 }
 _BEFORE_OR_AFTER: Final = frozenset({Effect.ERROR, Effect.DELAY, Effect.CLOSE})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, streams, waiting
+from kafkalab.engine.findings.diagnoses import commits, connections, membership, producers, reading, records, share, streams, waiting
 from kafkalab.engine.findings.diagnosis import ClientDiagnosis
 
 DIAGNOSES: Final[tuple[type[ClientDiagnosis], ...]] = (
@@ -12,6 +12,7 @@ DIAGNOSES: Final[tuple[type[ClientDiagnosis], ...]] = (
     *reading.DIAGNOSES,
     *membership.DIAGNOSES,
     *streams.DIAGNOSES,
+    *share.DIAGNOSES,
     *commits.DIAGNOSES,
     *producers.DIAGNOSES,
     *records.DIAGNOSES,

@@ -17,6 +17,7 @@ from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry import levels as lv
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.share import InFlightKey, InFlightLevel
 
 CONNECTIONS_MAX: Final = 20_000
 _FAILURES: Final = (ev.NodeKilled, ev.NodeCrashed, ev.NodePaused)
@@ -33,6 +34,7 @@ class ClusterMirror:
         self.topics: dict[str, lv.TopicLevel] = {}
         self.groups: dict[str, lv.GroupLevel] = {}
         self.transactions: dict[str, lv.TransactionLevel] = {}
+        self.in_flight: dict[InFlightKey, InFlightLevel] = {}
         self.connections: Recent[ConnectionId, CapturedConnection] = Recent(CONNECTIONS_MAX)
         """The open connections of clients."""
         self.restore_consumers: dict[lv.ConnectionKey, lv.ConnectionLevel] = {}
@@ -113,6 +115,10 @@ class ClusterMirror:
                     self.restore_consumers[connection] = known_connection
                 case lv.ConnectionKey() as connection, _:
                     self.restore_consumers.pop(connection, None)
+                case InFlightKey() as place, InFlightLevel() as flight:
+                    self.in_flight[place] = flight
+                case InFlightKey() as place, _:
+                    self.in_flight.pop(place, None)
                 case lv.TopicKey(topic), _:
                     self.topics.pop(topic, None)
                 case lv.GroupKey(group_id), _:

@@ -269,7 +269,7 @@ class Ledger:
         for fact in sorted(readings, key=lambda one: one.order_ms):
             if (found := self._partition(fact.place)) is not None:
                 found.readers.take(fact, left)
-                if isinstance(fact, GroupOffset):
+                if isinstance(fact, GroupOffset) or fact.share_group:
                     self._asked[found] = None
 
     def _settle_partition(self, partition: _PartitionBooks, wall_ms: float) -> Iterator[RecordsLost]:

@@ -54,6 +54,8 @@ class GroupProgress:
         self.fetched_again = 0
         self.is_reading = False
         """Whether the group has an offset or has fetched. Tools also ask for the offsets of groups that do not exist."""
+        self._is_shared = False
+        """The leader of a share group passes over aborted records, and members acquire out of order: only a deletion skips."""
         self._place = place
         self._lineage = lineage
         self._markers = markers
@@ -79,17 +81,19 @@ class GroupProgress:
         """Take what fetches of the group have returned."""
         start, end = given.start_offset, min(given.end_offset, self._lineage.common_end(given.leader_epoch))
         step = LedgerStep(given.at_ms, given.connection[0], given.leader_epoch, start, given.client_id)
+        self._is_shared = bool(given.share_group)
+        cause: LedgerCause = "not_accepted" if self._is_shared else "new_consumer" if is_new_consumer else "seek"
         if start > self._position >= 0:
             self._jumps[start] = self._jump(start, step)
         for low, high in self._given:
             if (low := max(low, start)) < (high := min(high, end)):
-                self._repeat(low, high, "new_consumer" if is_new_consumer else "seek", step, given)
+                self._repeat(low, high, cause, step, given)
         if self.last_commit is not None and start < self.last_commit.offset and given.order_ms > self.last_commit.order_ms:
             self.last_commit = None
         self.last_given, self.is_reading = given, True
         if start < end:
             self._first_offset = start if self._first_offset < 0 else min(self._first_offset, start)
-            self._position = end
+            self._position = max(self._position, end) if self._is_shared else end
             self._add(start, end)
 
     def truncate(self, offset: int) -> None:
@@ -146,7 +150,7 @@ class GroupProgress:
         for start, end in without(self._first_offset, frontier, self._given):
             landing = min((offset for offset in self._jumps if offset >= end), default=None)
             cause, step, other = self._jump(end, LedgerStep()) if landing is None else self._jumps[landing]
-            if records := self._markers.records(start, end):
+            if (records := self._markers.records(start, end)) and (cause == "deleted" or not self._is_shared):
                 yield self._entry("skipped", start, end, records, cause, step, other, step.at_ms)
 
     def _jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
@@ -173,7 +177,7 @@ class GroupProgress:
         if given.is_vague:
             self.limits |= {"bounds"}
         self.fetched_again += records
-        if self._repeats and (last := self._repeats[-1]).end_offset == start == self._position:
+        if self._repeats and (last := self._repeats[-1]).end_offset == start == self._position and not self._is_shared:
             self._repeats = (*self._repeats[:-1], last._replace(end_offset=end, records=last.records + records, last_ms=last_ms))
         elif records:
             entry = self._entry("fetched_again", start, end, records, cause, step, self._last_step, last_ms)
@@ -185,7 +189,7 @@ class GroupProgress:
         self._given = sorted([*apart, (min(low for low, _ in touching), max(high for _, high in touching))])
         if len(self._given) > RANGES_MAX:
             first_offset = self._given[1][0]
-            self._skipped_earlier += sum(self._markers.records(*gap) for gap in without(self._first_offset, first_offset, self._given))
+            self._skipped_earlier += sum(entry.records for entry in self._gaps(first_offset))
             self._first_offset = first_offset
             self._given = self._given[1:]
             self.limits |= {"bounds"}

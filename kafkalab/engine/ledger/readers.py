@@ -69,12 +69,13 @@ class PartitionReaders:
         if isinstance(fact, Given):
             if fact.leader_epoch >= self._lineage.leader.leader_epoch:
                 self.log_end = max(self.log_end, fact.end_offset)
-            self._give(fact)
+            if fact.share_group:
+                self._meet(fact.share_group).gave(fact, is_new_consumer=False)
+                self._changed[fact.share_group] = None
+            else:
+                self._give(fact)
             return
-        if fact.group not in self._groups:
-            self._groups[fact.group] = GroupProgress(fact.group, self._place, self._lineage, self.markers)
-            if len(self._groups) > GROUPS_MAX:
-                self.remove(next(iter(self._groups)))
+        self._meet(fact.group)
         key = (fact.client_id, fact.group, True)
         if not fact.is_commit:
             if (earlier := self._questions.pop(key, None)) is not None and not earlier.is_used:
@@ -85,6 +86,13 @@ class PartitionReaders:
         if key not in self._questions or not self._questions[key].is_ambiguous:
             self._groups[fact.group].committed(fact)
             self._changed[fact.group] = None
+
+    def _meet(self, group: str) -> GroupProgress:
+        if group not in self._groups:
+            self._groups[group] = GroupProgress(group, self._place, self._lineage, self.markers)
+            if len(self._groups) > GROUPS_MAX:
+                self.remove(next(iter(self._groups)))
+        return self._groups[group]
 
     def remove(self, group: str) -> bool:
         """Forget a group; returns whether it was known."""
@@ -206,7 +214,12 @@ class PartitionReaders:
         distances: list[tuple[int, str]] = []
         for group, progress in self._groups.items():
             last, question = progress.last_given, self._questions.get((given.client_id, group, True))
-            if last is None or last.client_id != given.client_id or (question is not None and question.left_ms < given.order_ms):
+            if (
+                last is None
+                or last.share_group
+                or last.client_id != given.client_id
+                or (question is not None and question.left_ms < given.order_ms)
+            ):
                 continue
             position = min(last.end_offset, self._lineage.common_end(last.leader_epoch))
             # Without a new leader, a fetch of the same records more probably is that of another client.

@@ -27,7 +27,9 @@ from kafkalab.engine.server.receipt import Receipt, SendingConnection
 from kafkalab.engine.telemetry.ledger_reports import Attempt, BatchFate, Given, GroupOffset, LogPlace, WrittenRuns
 from kafkalab.engine.telemetry.levels import OWN_CLIENT_PREFIXES
 
-ACCOUNTED_APIS: Final = frozenset({ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.OFFSET_COMMIT, ApiKey.OFFSET_FETCH, ApiKey.DELETE_GROUPS})
+ACCOUNTED_APIS: Final = frozenset(
+    {ApiKey.PRODUCE, ApiKey.FETCH, ApiKey.SHARE_FETCH, ApiKey.OFFSET_COMMIT, ApiKey.OFFSET_FETCH, ApiKey.DELETE_GROUPS}
+)
 FOLD_ANSWERS: Final = 128
 FOLD_BYTES: Final = 1 << 18
 """Answers hold their batches, so they are folded after this many requests or bytes."""
@@ -140,7 +142,7 @@ class LedgerAccount:
                 return
             self._note_fetch(self._without_errors(ctx.fetched, body) if has_errors else ctx.fetched)
         elif isinstance(body, Mapping) and ctx.request is not None:
-            self._note_groups(ctx, body)
+            (self._note_acquired if ctx.api_key is ApiKey.SHARE_FETCH else self._note_groups)(ctx, body)
         if not self.is_changed:
             self._on_changed(self)
 
@@ -428,6 +430,28 @@ class LedgerAccount:
             facts = (place_of(partition), client_id, run.leader_epoch, run.start, run.end, run.last_start)
             times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)
             self._draft.given.append(Given(run.at_ms, self._id, *facts, *times, run.holes, run.is_vague))
+
+    def _note_acquired(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
+        """As for the delivery count, records count as given whether the response arrives or not."""
+        draft, group = self._draft, ctx.request.group_id
+        for topic in body.get("responses") or ():
+            for part in topic["partitions"]:
+                if not (ranges := part.get("acquired_records")):
+                    continue
+                if (partition := draft.partition((self._name("", topic["topic_id"]), part["partition_index"]))) is None:
+                    continue
+                place, epoch, now_ms = place_of(partition), partition.leader_epoch, draft.clock.now_ms()
+                for one in ranges:
+                    start, end, at = one["first_offset"], one["last_offset"] + 1, draft.last_acquired.get((group, place), -1)
+                    if one["delivery_count"] == 1:
+                        if at >= 0 and (last := draft.given[at]).end_offset == start and last.leader_epoch == epoch:
+                            draft.given[at] = last._replace(end_offset=end)
+                            continue
+                        draft.last_acquired[group, place] = len(draft.given)
+                    at_ms = now_ms + draft.wall_offset_ms()
+                    draft.given.append(
+                        Given(now_ms, self._id, place, ctx.client_id, epoch, start, end, start, at_ms, at_ms, share_group=group)
+                    )
 
     def _note_groups(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
         if ctx.api_key is ApiKey.DELETE_GROUPS:

@@ -37,6 +37,8 @@ class ReportDraft:
     def _begin_report(self) -> None:
         self.written: list[WrittenRuns] = []
         self.given: list[Given] = []
+        self.last_acquired: dict[tuple[str, LogPlace], int] = {}
+        """By share group and partition: the index in ``given`` of its last first delivery."""
         self.hole_finder = HoleFinder()
         self.group_offsets: dict[object, GroupOffset] = {}
         """Of a group's commits for a partition only the last one is reported."""

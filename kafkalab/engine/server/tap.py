@@ -441,6 +441,10 @@ def _first_error(ctx: RequestContext, body: Any) -> int:
 def _is_idle(ctx: RequestContext, body: Any) -> bool:
     if ctx.api_key is ApiKey.FETCH:
         return not any(part.get("records") for topic in body.get("responses", ()) for part in topic["partitions"])
+    if ctx.api_key is ApiKey.SHARE_FETCH:
+        return not body.get("responses")
+    if ctx.api_key is ApiKey.SHARE_GROUP_HEARTBEAT:
+        return bool(0 < ctx.request.member_epoch == body.get("member_epoch"))
     if ctx.api_key is ApiKey.CONSUMER_GROUP_HEARTBEAT:
         return ctx.request.member_epoch > 0 and ctx.request.topic_partitions is None and body.get("assignment") is None
     if ctx.api_key is ApiKey.STREAMS_GROUP_HEARTBEAT:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.share.levels import InFlightLevels
 from kafkalab.engine.share.partition import SharePartition
-from kafkalab.engine.share.session import ShareSession
+from kafkalab.engine.share.session import SessionKey, ShareSession
 from kafkalab.engine.share.settings import DeliverySettings, delivery_settings
 
 if TYPE_CHECKING:
@@ -87,6 +87,11 @@ class ShareLeader:
             raise ApiError(Errors.SHARE_SESSION_NOT_FOUND, f"Member {member_id} has no share session on this broker.")
         session.go_on(epoch)
         return session
+
+    def places_of(self, group_id: str, member_id: str) -> list[SessionKey]:
+        """The partitions of a member's session, which its requests need not repeat; none without a session."""
+        session = self._groups[group_id].sessions.get(member_id) if group_id in self._groups else None
+        return [] if session is None else list(session.items)
 
     def close_session(self, session: ShareSession) -> None:
         """End a session, and release the records that its member holds."""

@@ -21,6 +21,7 @@ LedgerCause = Literal[
     "acks_0",  # in doubt: the producer asked for no answer
     "new_consumer",  # fetched again: by a consumer that began at the committed offset, after a crash, a rebalance or a reset
     "seek",  # fetched again, skipped: a consumer changed its position
+    "not_accepted",  # fetched again: a share group had them before, and no acceptance was stored
     "commit",  # skipped: an offset was committed beyond what the group was given, by a member or by a reset
     "deleted",  # skipped: by retention or DeleteRecords
 ]

@@ -97,6 +97,8 @@ class Given(NamedTuple):
     """Start and end of the ranges in which the consumer got no records, in their order. Transaction markers need not be among them."""
     is_vague: bool = False
     """Some of the holes may have records."""
+    share_group: str = ""
+    """Of a ShareFetch. Consecutive first deliveries to several members are then reported as those of the first."""
 
 
 class GroupOffset(NamedTuple):

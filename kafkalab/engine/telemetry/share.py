@@ -78,3 +78,7 @@ class InFlightLevel(ByFields):
     setbacks: tuple[Setback, ...] = ()  # the last ones, the newest last
     dead_letter_topic: str = ""
     dead_letter_error: str = ""  # why the last copy to that topic has failed
+
+    def count(self, *states: DeliveryStateName) -> int:
+        """How many of the reported offsets have one of these states."""
+        return sum(one.last_offset + 1 - one.first_offset for one in self.ranges if one.state in states)

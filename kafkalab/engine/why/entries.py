@@ -214,13 +214,17 @@ class _Facts:
 
     def fetched_again(self) -> None:
         tracer, say, entry = self._tracer, self._say, self._entry
+        headline = say.trn("{client} fetched {n} record again", "{client} fetched {n} records again", entry.records, client=self._client)
+        if entry.cause == "not_accepted":
+            self._reset()
+            self._own(headline, reason=say.tr("no member of the share group had accepted them"))
+            return
         self._last_fetch()
         has_cause = self._reset()
         if entry.cause == "new_consumer":
             has_cause |= entry.other.at_ms >= 0 and tracer.rebalances(entry.group, entry.other.at_ms, entry.step.at_ms)
             if not has_cause:
                 tracer.missing(entry.step.at_ms, say.tr("No rebalance or reset was recorded between the two fetches."))
-        headline = say.trn("{client} fetched {n} record again", "{client} fetched {n} records again", entry.records, client=self._client)
         is_new = entry.cause == "new_consumer"
         self._own(headline, reason=say.tr("it began at the committed offset") if is_new else say.tr("it changed its position"))
 

@@ -28,7 +28,9 @@ ONE_COMMIT_MS: Final = 1_000.0
 STEPS_MAX: Final = 40
 """Causes are followed no further once a chain has this many steps."""
 _UNCLEAN: Final = "unclean.leader.election.enable"
-_OF_MEMBERS: Final = frozenset({"Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "JoinGroup", "SyncGroup"})
+_OF_MEMBERS: Final = frozenset(
+    {"Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "ShareGroupHeartbeat", "JoinGroup", "SyncGroup"}
+)
 _BEGINS_REBALANCE: Final = frozenset({"PreparingRebalance", "Assigning", "NotReady"})
 _SETTLED: Final = frozenset({"Stable", "Empty", "Dead"})
 

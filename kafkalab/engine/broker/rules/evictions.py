@@ -19,6 +19,9 @@ def expire_member(services: BrokerServices, heartbeat: Mapping[str, Any], then: 
     try:
         if "topology" in heartbeat:
             services.group_coordinator.expire_streams_member(heartbeat["group_id"], heartbeat["member_id"], lambda _: _soon(services, then))
+        elif "member_epoch" in heartbeat and "topic_partitions" not in heartbeat:
+            groups = services.group_coordinator.share_groups(heartbeat["group_id"])
+            groups.expire(heartbeat["group_id"], heartbeat["member_id"], lambda _: _soon(services, then))
         else:
             services.group_coordinator.leave_group(heartbeat["group_id"], [member], lambda _response: _soon(services, then))
     except ApiError:

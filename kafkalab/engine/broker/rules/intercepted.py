@@ -74,6 +74,11 @@ class InterceptedRequest:
         if ctx.api_key is ApiKey.METADATA and (body["topics"] is None or (ctx.version == 0 and not body["topics"])):
             return [RuleSubject(name, topic_id=topic.topic_id) for name, topic in image.topics_by_name.items()] or [RuleSubject()]
         listed = subjects_of(ctx.api_key, body, image.topic_name)
+        if self._on_broker and ctx.api_key is ApiKey.SHARE_FETCH and body["share_session_epoch"] > 0:
+            group = body["group_id"]
+            places = cast(BrokerServices, self.services).share_leader.places_of(group, body["member_id"])
+            kept = [RuleSubject(image.topic_name(topic_id), index, group, topic_id=topic_id) for topic_id, index in places]
+            return list(dict.fromkeys([*kept, *(one for one in listed if one.partition is not None)])) or listed
         if not self._is_incremental:
             return listed
         if not (items := self._session_items):
@@ -173,6 +178,8 @@ class InterceptedRequest:
         elif ctx.api_key is ApiKey.FETCH:
             # The session has to advance. As in Kafka, a fetch with an error does not wait for records.
             self.handle_then(answer, {**self.body, "max_wait": 0})
+        elif ctx.api_key in (ApiKey.SHARE_FETCH, ApiKey.SHARE_ACKNOWLEDGE):
+            self.handle_then(answer, self._without_share_work(subjects))
         elif (rest := without(self.body, subjects, self.services.image.topic_name)) is not None:
             self.handle_then(answer, rest)
         elif ctx.api_key is ApiKey.METADATA:
@@ -180,6 +187,18 @@ class InterceptedRequest:
             self.handle_then(answer, {**self.body, "topics": []})
         else:
             answer(None)
+
+    def _without_share_work(self, subjects: Sequence[RuleSubject]) -> Body:
+        """The share session has to advance and keep its partitions, but these acknowledge nothing, and nothing is acquired."""
+        failed = {(subject.topic_id, subject.partition) for subject in subjects}
+
+        def spared(topic: Body, part: Body) -> Body:
+            return {**part, "acknowledgement_batches": []} if (topic["topic_id"], part["partition_index"]) in failed else part
+
+        if self.ctx.api_key is ApiKey.SHARE_ACKNOWLEDGE:
+            return without(self.body, subjects, self.services.image.topic_name) or {**self.body, "topics": []}
+        topics = [{**topic, "partitions": [spared(topic, part) for part in topic["partitions"]]} for topic in self.body["topics"]]
+        return {**self.body, "topics": topics, "max_records": 0}
 
     def _error_response(self, error: Errors) -> Body:
         _, error_response = (BROKER_HANDLERS if self._on_broker else CONTROLLER_HANDLERS)[self.ctx.api_key]

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
         ConsumerGroupDescribeResponse,
         DescribeGroupsResponse,
         OffsetFetchRequest,
+        ShareGroupDescribeResponse,
         StreamsGroupDescribeResponse,
     )
 
@@ -35,6 +36,7 @@ _MANY_GROUPS_SINCE: Final = 8
 """The version of OffsetFetch that takes several groups (KIP-709)."""
 _CONSUMER: Final = "consumer"
 _STREAMS: Final = "streams"
+_SHARE: Final = "share"
 
 
 def survey_groups(survey: BrokerSurvey, node_id: int) -> None:
@@ -52,10 +54,14 @@ def survey_groups(survey: BrokerSurvey, node_id: int) -> None:
     if names := by_type.pop(_STREAMS, None):
         described = survey.ask(ApiKey.STREAMS_GROUP_DESCRIBE, {"group_ids": names, "include_topology_description": True}, "groups")
         groups |= {one.group_id: _streams(one, node_id) for one in described}
+    committing = list(groups)
+    if names := by_type.pop(_SHARE, None):
+        groups |= {one.group_id: _share(one, node_id) for one in survey.ask(ApiKey.SHARE_GROUP_DESCRIBE, {"group_ids": names}, "groups")}
+        _add_start_offsets(survey, names)
     for group_type in by_type:
         survey.gaps[f"{group_type.title()}GroupDescribe"] = "UNSUPPORTED_VERSION"
     survey.levels.update((GroupKey(group_id), level) for group_id, level in groups.items())
-    for group_id, topics in _committed(survey, list(groups)):
+    for group_id, topics in _committed(survey, committing):
         for topic in topics:
             for one in survey.granted(ApiKey.OFFSET_FETCH, topic.partitions):
                 if one.committed_offset >= 0:
@@ -138,6 +144,35 @@ def _streams(group: StreamsGroupDescribeResponse.Group, node_id: int) -> GroupLe
         assignment_epoch=group.assignment_epoch,
         streams=facts,
     )
+
+
+def _share(group: ShareGroupDescribeResponse.Group, node_id: int) -> GroupLevel:
+    return GroupLevel(
+        coordinator_id=node_id,
+        state=group.group_state,
+        generation=group.group_epoch,
+        protocol_type=_SHARE,
+        protocol=group.assignor_name,
+        leader_id="",
+        members=tuple(
+            _member(
+                one, None, _flat((topic.topic_name, topic.partitions) for topic in one.assignment.topic_partitions), epoch=one.member_epoch
+            )
+            for one in group.members
+        ),
+        group_type=_SHARE,
+        assignment_epoch=group.assignment_epoch,
+    )
+
+
+def _add_start_offsets(survey: BrokerSurvey, group_ids: Sequence[str]) -> None:
+    api_key = ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS
+    for group in survey.ask(api_key, {"groups": [{"group_id": group_id, "topics": None} for group_id in group_ids]}, "groups"):
+        for topic in group.topics:
+            for one in survey.granted(api_key, topic.partitions):
+                if one.start_offset >= 0:
+                    level = GroupOffsetLevel(offset=one.start_offset, leader_epoch=one.leader_epoch, metadata="", commit_ms=-1)
+                    survey.levels[GroupOffsetKey(group.group_id, topic.topic_name, one.partition_index)] = level
 
 
 def _member(one: Any, instance_id: str | None, assignment: tuple[tuple[str, int], ...], **more: Any) -> GroupMemberLevel:

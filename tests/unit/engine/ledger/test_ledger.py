@@ -521,3 +521,19 @@ def test_clearing_removes_all_levels(brokers: Brokers) -> None:
     brokers.ledger.clear()
     brokers.report()
     assert brokers.levels == {}
+
+
+def test_a_share_group_is_given_records_in_any_order_and_skips_only_deleted_ones() -> None:
+    brokers = Brokers()
+    brokers.write(0, 20)
+    # Offsets 6 and 7 are aborted records, which the leader passes over.
+    for start, end, client in ((3, 6, "b"), (0, 3, "a"), (8, 10, "a"), (4, 6, "a")):
+        brokers.give(start, end, client=client, share_group="cooks")
+    brokers.lead(1, 0, [(0, 0)], 20, start=15)
+    counts = brokers.counts.groups["cooks"]
+    assert [(one.start_offset, one.end_offset, one.cause, one.client_id) for one in counts.fetched_again.entries] == [
+        (4, 6, "not_accepted", "a")
+    ]
+    assert counts.skipped.ranges == {0: (range(10, 15),)}
+    brokers.report(deleted_groups=["cooks"])
+    assert not brokers.counts.groups

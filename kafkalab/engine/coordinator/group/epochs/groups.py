@@ -318,6 +318,14 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         cause = translatable("did not give up its partitions within {span}").format(span=milliseconds(timeout_ms))
         self.expire_later("revocation", group, member, timeout_ms, cause, epoch=member.epoch)
 
+    def expire(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
+        """Remove a member for a rule. No request can: LeaveGroup serves neither streams groups nor share groups."""
+        change = Change(self.existing(group_id))
+        member = change.group.member(member_id)
+        cause = translatable("member {member}: {reason}").format(member=member.name, reason=translatable("a rule has expired its session"))
+        self.remove_members(change, [member], cause)
+        self.append(change, answer, cause)
+
     def expire_later(self, timer: str, group: GroupT, member: MemberT, timeout_ms: int, cause: str, *, epoch: int | None = None) -> None:
         """Remove a member after a timeout; with ``epoch``, only if it is still in that epoch then."""
         group_id, member_id = group.group_id, member.member_id

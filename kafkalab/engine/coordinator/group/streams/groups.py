@@ -299,14 +299,6 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             self.remove_members(change, [member], cause)
         return {"error_code": Errors.NONE, "member_id": member.member_id, "member_epoch": request.member_epoch, "status": ()}, cause
 
-    def expire(self, group_id: str, member_id: str, answer: Callable[[Errors], None]) -> None:
-        """Remove a member for a rule. No request can: LeaveGroup does not serve streams groups."""
-        change = Change(self.existing(group_id))
-        member = change.group.member(member_id)
-        cause = translatable("member {member}: {reason}").format(member=member.name, reason=translatable("a rule has expired its session"))
-        self.remove_members(change, [member], cause)
-        self.append(change, answer, cause)
-
     def remove_members(self, change: Change[StreamsGroup], members: Sequence[StreamsMember], cause: str) -> None:
         group = change.group
         for member in members:
