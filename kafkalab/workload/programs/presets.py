@@ -22,6 +22,7 @@ class ProgramPreset:
 
 
 _KEYLESS: Final = {"keys": "0", "rate": "30", "linger.ms": "500"}
+_SHARING: Final = {"group.id": "cooks", "group.protocol": "share", "work_ms": "900", "max.poll.records": "2"}
 
 PRESETS: Final = {
     "keys": ProgramPreset(
@@ -49,6 +50,17 @@ PRESETS: Final = {
         (
             *(ProgramSpec(f"worker-{number}", "consumer", "demo-idle", {"group.id": "workers"}) for number in range(1, PARTITIONS + 2)),
             ProgramSpec("feeder", "producer", "demo-idle", {"keys": "26"}),
+        ),
+    ),
+    "queue": ProgramPreset(
+        translatable("A queue"),
+        translatable(
+            "Six members of a share group work on three partitions. The group's page shows which member holds which record. "
+            "Crash a member, and the others get its records."
+        ),
+        (
+            *(ProgramSpec(f"cook-{number}", "consumer", "demo-queue", _SHARING) for number in range(1, 2 * PARTITIONS + 1)),
+            ProgramSpec("waiter", "producer", "demo-queue", {"rate": "5", "keys": "-1"}),
         ),
     ),
     "buffer": ProgramPreset(

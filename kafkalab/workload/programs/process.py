@@ -5,11 +5,13 @@ from __future__ import annotations
 import logging
 import os
 import threading
+from collections.abc import Callable
 from functools import partial
 from typing import Final
 
 from confluent_kafka import KafkaException
 
+from kafkalab.engine.client.errors import ClientError
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.engine.cluster.processes.frames import RemoteCall
 from kafkalab.engine.cluster.processes.parent_link import LinkEnd, ParentLink, parent_link
@@ -36,7 +38,14 @@ def main() -> None:
 
 
 def _supervise(link: ParentLink, spec: ProgramSpec, bootstrap_servers: str, security: ClientSecurity, first_number: int) -> None:
-    make = partial(RunningProducer, first_number=first_number) if spec.kind == "producer" else RunningConsumer
+    make: Callable[..., RunningProgram] = (
+        partial(RunningProducer, first_number=first_number) if spec.kind == "producer" else RunningConsumer
+    )
+    if spec.is_shared:
+        # The other programs need not load the protocol's schemas.
+        from kafkalab.workload.programs.share_consumer import RunningShareConsumer
+
+        make = RunningShareConsumer
     program = make(spec, bootstrap_servers, partial(link.send, "report"))
     try:
         program.secure(security)
@@ -56,6 +65,8 @@ def _work(link: ParentLink, program: RunningProgram) -> None:
         program.run()
     except KafkaException as e:
         link.send("failure", e.args[0].str())
+    except ClientError as e:
+        link.send("failure", str(e))
     except Exception as e:
         _log.exception("the program has failed")
         link.send("failure", f"{type(e).__name__}: {e}")

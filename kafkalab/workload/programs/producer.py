@@ -101,7 +101,7 @@ class RunningProducer(RunningProgram):
 
     def _delivered(self, number: int, error: KafkaError | None, message: Message) -> None:
         if error is None:
-            self._count(number, message)
+            self._count(number, message.partition() or 0, message.key())
         else:
             self._failed += 1
             self._take_error(error)

@@ -16,7 +16,7 @@ from dataclasses import replace
 from heapq import heappush, heappushpop
 from typing import Any, Final
 
-from confluent_kafka import KafkaError, Message
+from confluent_kafka import KafkaError
 
 from kafkalab.engine.client.security import ClientSecurity
 from kafkalab.workload.programs.report import RECENT_RECORDS_MAX, REPORT_INTERVAL_MS, PartitionReport, ProgramReport, RecentRecord
@@ -73,15 +73,14 @@ class RunningProgram(ABC):
         :raises KafkaException: when the client refuses its settings or has failed for good.
         """
 
-    @abstractmethod
     def _complete(self, report: ProgramReport, statistics: Statistics, topic: Statistics) -> ProgramReport:
-        """Add what only producers or only consumers have."""
+        """Add what only producers or only consumers have to a report from librdkafka's statistics."""
+        return report
 
-    def _count(self, number: int, message: Message) -> None:
-        partition = message.partition() or 0
+    def _count(self, number: int, partition: int, key: bytes | None) -> None:
         self._done[partition] += 1
         keep = heappush if len(self._recent) < RECENT_RECORDS_MAX else heappushpop
-        keep(self._recent, RecentRecord(number, partition, (message.key() or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
+        keep(self._recent, RecentRecord(number, partition, (key or b"")[:KEY_SHOWN_BYTES_MAX].decode(errors="replace")))
 
     def _take_error(self, error: KafkaError) -> None:
         self._error, self._error_at_ms = f"{error.name().lstrip('_')}: {error.str()}", time.time() * 1000

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 from kafkalab.engine.common.texts import translatable
@@ -37,6 +37,15 @@ def _with(name: str, value: str) -> Callable[[TextOf], bool]:
 
 def _unless(name: str, value: str) -> Callable[[TextOf], bool]:
     return lambda text: text(name) != value
+
+
+def _not_shared(*settings: ProgramSetting) -> tuple[ProgramSetting, ...]:
+    """These settings, which a member of a share group does not have."""
+
+    def narrowed(setting: ProgramSetting) -> ProgramSetting:
+        return replace(setting, when=lambda text: text("group.protocol") != "share" and setting.when(text))
+
+    return tuple(map(narrowed, settings))
 
 
 _COUNT: Final = ProgramSetting(
@@ -183,13 +192,17 @@ _GROUP: Final = (
         "group.instance.id",
         "",
         translatable("Makes the member static: it keeps its partitions over a restart within the session timeout. May be empty."),
+        when=_unless("group.protocol", "share"),
         is_optional=True,
     ),
     ProgramSetting(
         "group.protocol",
         "classic",
-        translatable("With classic a member assigns the partitions; with consumer the coordinator does (KIP-848)."),
-        ("classic", "consumer"),
+        translatable(
+            "With classic a member assigns the partitions; with consumer the coordinator does (KIP-848). "
+            "With share, members take single records as from a queue (KIP-932)."
+        ),
+        ("classic", "consumer", "share"),
     ),
     ProgramSetting(
         "partition.assignment.strategy",
@@ -233,6 +246,7 @@ _HANDLING: Final = (
         "read_committed",
         translatable("read_committed skips aborted transactions and waits for open ones."),
         ("read_committed", "read_uncommitted"),
+        when=_unless("group.protocol", "share"),
     ),
     _COUNT,
     ProgramSetting(
@@ -247,10 +261,36 @@ _HANDLING: Final = (
         "300000",
         translatable("A member that does not poll for this long leaves its group."),
         bounds=(1, 86_400_000),
+        when=_unless("group.protocol", "share"),
     ),
 )
-_FETCHING: Final = (
-    _BOOTSTRAP,
+_ACKNOWLEDGING: Final = (
+    ProgramSetting(
+        "fails_on",
+        "",
+        translatable("The work fails for each record whose key or value contains this text. May be empty."),
+        label=translatable("Fails on"),
+        when=_with("group.protocol", "share"),
+        is_optional=True,
+    ),
+    ProgramSetting(
+        "on_failure",
+        "release",
+        translatable("A released record is delivered again, up to the group's limit. A rejected one is not."),
+        ("release", "reject"),
+        label=translatable("After a failure"),
+        when=_with("group.protocol", "share"),
+    ),
+    ProgramSetting(
+        "renews_locks",
+        "false",
+        translatable("Between two records, the program renews its locks if half of their time has passed."),
+        _FLAG,
+        label=translatable("Renew locks"),
+        when=_with("group.protocol", "share"),
+    ),
+)
+_FETCHING: Final = _not_shared(
     ProgramSetting(
         "fetch.min.bytes", "1", translatable("The broker holds back its response until it has this many bytes."), bounds=(1, 100_000_000)
     ),
@@ -279,7 +319,7 @@ _FETCHING: Final = (
         bounds=(1, 1_048_576),
     ),
 )
-_OFFSETS: Final = (
+_OFFSETS: Final = _not_shared(
     ProgramSetting("enable.auto.commit", "true", translatable("With false, the program commits records when it has handled them."), _FLAG),
     ProgramSetting(
         "auto.commit.interval.ms",
@@ -327,9 +367,9 @@ SECTIONS: Final[Mapping[Kind, Mapping[str, tuple[ProgramSetting, ...]]]] = {
     },
     "consumer": {
         translatable("Group"): _GROUP,
-        translatable("Fetching"): _FETCHING,
+        translatable("Fetching"): (_BOOTSTRAP, *_FETCHING),
         translatable("Handling"): _HANDLING,
-        translatable("Offsets"): _OFFSETS,
+        translatable("Offsets and acknowledgements"): (*_OFFSETS, *_ACKNOWLEDGING),
     },
 }
 SETTINGS: Final[Mapping[Kind, Mapping[str, ProgramSetting]]] = {

@@ -29,9 +29,14 @@ class ProgramSpec:
     values: Mapping[str, str] = field(default_factory=dict)  # as typed; other settings have their defaults
 
     @property
+    def is_shared(self) -> bool:
+        """Whether it is a member of a share group."""
+        return self.kind == "consumer" and self.text("group.protocol") == "share"
+
+    @property
     def topics(self) -> dict[str, str]:
         """The topics that it needs, by the names of their fields."""
-        copy_to = self.text("copy_to") if self.kind == "consumer" else ""
+        copy_to = self.text("copy_to") if self.kind == "consumer" and not self.is_shared else ""
         return {"topic": self.topic, "copy_to": copy_to} if copy_to else {"topic": self.topic}
 
     def text(self, name: str) -> str:
@@ -106,6 +111,8 @@ class ProgramSpec:
             yield "queue.buffering.max.kbytes", translatable("Not even one value fits. Enlarge the buffer, or make the values smaller.")
 
     def _consumer_conflicts(self) -> Iterator[tuple[str, str]]:
+        if self.is_shared:
+            return
         if self.text("group.protocol") == "classic":
             yield from self._below("heartbeat.interval.ms", "session.timeout.ms")
             if self.number("max.poll.interval.ms") < self.number("session.timeout.ms"):

@@ -120,7 +120,7 @@ class ProgramDialog(FormDialog):
         cluster = self._context.cluster
         if any(name not in cluster.topics for name in spec.topics.values()):
             return tr("The topic will be created with {count} partitions.").format(count=PARTITIONS)
-        if spec.kind == "consumer" and self._program is None and spec.text("group.id") in cluster.groups:
+        if spec.kind == "consumer" and self._program is None and not spec.is_shared and spec.text("group.id") in cluster.groups:
             return tr("This group exists: the program will take partitions from its members and move its offsets.")
         if "copy_to" in spec.topics and cluster.attachment is not None:
             return tr("The program writes its copies to the cluster at {address}.").format(address=cluster.attachment.address)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 from math import ceil
 from typing import Final, NamedTuple
 
@@ -41,6 +42,13 @@ class Gauge(NamedTuple):
 def gauges_of(program: ProgramStatus) -> list[Gauge]:
     """The charts of a program."""
     report, history, spec = program.report, program.history, program.spec
+    if spec.is_shared:
+        limit = f"max.poll.records {format_count(spec.number('max.poll.records'))}"
+        failures = [later.failed - earlier.failed for earlier, later in pairwise(history)]
+        return [
+            Gauge(tr("Records held"), format_count(report.buffered), limit, [one.buffered for one in history]),
+            Gauge(tr("Failed"), format_count(report.failed), tr("released, rejected, or not confirmed"), failures, Tone.WARN),
+        ]
     filled = tr("{used} of {limit}").format(used=format_bytes(report.buffered_bytes), limit=format_bytes(report.buffer_max_bytes))
     buffer = Gauge(
         tr("Records in the buffer"),

@@ -33,7 +33,7 @@ def _activity(program: ProgramStatus) -> str:
         return tr("writes {topics}").format(topics=spec.topic)
     assigned = join_names([str(one.partition) for one in sorted(program.report.partitions)]) if program.is_alive else ""
     topics = f"{spec.topic} [{assigned}]" if assigned else spec.topic
-    if spec.text("copy_to"):
+    if "copy_to" in spec.topics:
         return tr("copies {topics} to {topic}").format(topics=topics, topic=spec.text("copy_to"))
     return tr("reads {topics} for {group}").format(topics=topics, group=spec.text("group.id"))
 

@@ -83,6 +83,12 @@ def _crash_words(program: ProgramStatus) -> str:
             "At its last report {n} records were in the buffer. Records that had not reached a broker are lost.",
             program.report.buffered,
         )
+    if program.spec.is_shared:
+        return trn(
+            "At its last report it held {n} record. The end of its connection has released that to the other members.",
+            "At its last report it held {n} records. The end of its connection has released them to the other members.",
+            program.report.buffered,
+        )
     return trn(
         "The group notices only when the session times out. {n} record was not committed at the last report, and is read again.",
         "The group notices only when the session times out. {n} records were not committed at the last report, and are read again.",

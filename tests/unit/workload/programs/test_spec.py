@@ -16,7 +16,7 @@ def test_librdkafka_takes_every_choice_and_bound_that_the_checks_allow(kind: Kin
     changes = [{one.name: str(value)} for one in SETTINGS[kind].values() for value in one.bounds or one.choices]
     allowed = [spec for change in changes if not (spec := ProgramSpec("p", kind, "t", base | change)).problems()]
     assert len(allowed) >= len(changes) - 3
-    for spec in allowed:
+    for spec in (one for one in allowed if not one.is_shared):
         # Without an address the client connects to nothing.
         (Producer if kind == "producer" else Consumer)({**spec.client_settings(), "log_level": 0}).close()
 
