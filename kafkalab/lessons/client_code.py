@@ -57,6 +57,8 @@ def client_code(call: Call, facts: Facts) -> ClientCode:
         return ClientCode("# End the tool with Ctrl+C.", "producer.flush()" if spec.kind == "producer" else "consumer.close()")
     changes = {name: value for name, value in (values.get("settings") or {}).items() if name in SETTINGS[spec.kind]}
     spec = replace(spec, values={name: value for name, value in {**spec.values, **changes}.items() if value is not None})
+    if spec.is_shared:
+        return ClientCode(command_line(["kafka-console-share-consumer", "--topic", spec.topic, "--group", spec.text("group.id")], address))
     if spec.number("transaction_records") if spec.kind == "producer" else spec.text("copy_to"):
         return ClientCode()
     settings = {name: value for name, value in spec.client_settings().items() if name in (*_ALWAYS_SHOWN, *spec.values)}

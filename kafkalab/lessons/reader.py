@@ -29,7 +29,12 @@ from kafkalab.lessons.text import read_spans
 from kafkalab.lessons.typography import read_typed
 from kafkalab.scenarios.stage import QUICK
 
-SETTINGS: Final[Mapping[str, object]] = {**QUICK, "transaction.state.log.num.partitions": 1, "group.initial.rebalance.delay.ms": 0}
+SETTINGS: Final[Mapping[str, object]] = {
+    **QUICK,
+    "transaction.state.log.num.partitions": 1,
+    "share.coordinator.state.topic.num.partitions": 1,
+    "group.initial.rebalance.delay.ms": 0,
+}
 """Of every lesson's cluster, unless the lesson has its own."""
 NODES_MAX: Final = 9
 _SHARED_KEYS: Final = ("prepare", "unexpected", "countdown")

@@ -19,7 +19,7 @@ PAGES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("clients", "groups", "transactions", "errors", "connections", "rules", "held", "findings"), ""),
     "programs": "[NAME]",
     **dict.fromkeys(("client", "client-requests", "client-connections", "client-errors"), "CLIENT_ID"),
-    **dict.fromkeys(("position", "members", "rebalances", "group-ledger", "topology"), "GROUP"),
+    **dict.fromkeys(("position", "members", "rebalances", "group-ledger", "in-flight", "topology"), "GROUP"),
     "requests": "[FILTER…]",
 }
 CONTROLS: Final[Mapping[str, str]] = {

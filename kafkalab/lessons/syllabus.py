@@ -8,7 +8,7 @@ from typing import Final
 COURSE: Final[Mapping[str, tuple[str, ...]]] = {
     "records": ("first-record", "bootstrap"),
     "producers": ("keys", "no-keys", "batches", "full-buffer"),
-    "consumers": ("offsets", "groups", "rebalance", "fetching"),
+    "consumers": ("offsets", "groups", "rebalance", "fetching", "queue"),
     "storage": ("segments", "retention", "compaction"),
     "failure": ("replicas", "failover", "lose-a-record", "write-twice", "exactly-once"),
     "controllers": ("start-order", "quorum"),

@@ -23,7 +23,9 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from kafkalab.engine.cluster.options import ClusterOptions
 from kafkalab.ui.bridge.calls import call
+from kafkalab.ui.bridge.programs import ProgramSpec
 from kafkalab.ui.model.links import Link
+from kafkalab.ui.shell.log_focus import show_log
 from kafkalab.ui.shell.requests_focus import REQUESTS
 from kafkalab.ui.shell.stage import CLIENT, CLIENTS, CLUSTER, GROUP, TOPIC
 from kafkalab.ui.widgets.term_places import show_term
@@ -237,9 +239,32 @@ def show_restore(folder: Path, user: User) -> Steps:
         yield from take(window, folder / "topology.png", settle_s=0)
 
 
+def show_queue(folder: Path, user: User) -> Steps:
+    """Two members of a share group and a consumer group on one partition."""
+    window, cluster = user.session.window, user.session.cluster
+    yield from begin(user)
+    assert not (yield from user.do(call("create_topic", "jobs", 1, 2)))
+    programs = window.context.services["programs"]
+    cook = {"group.id": "cooks", "group.protocol": "share", "max.poll.records": "2", "fails_on": "bad"}
+    settings = {
+        "cook-1": {**cook, "work_ms": "2000"},
+        "cook-2": {**cook, "work_ms": "1300"},
+        "reader": {"work_ms": "2000", "enable.auto.commit": "false"},
+    }
+    programs.add([ProgramSpec(name, "consumer", "jobs", values) for name, values in settings.items()])
+    yield lambda: all(one.report.partitions for one in programs.all) and cluster.groups["cooks"].committed_count
+    show_log(window.context, "jobs", 0)
+    with Producer({"bootstrap.servers": user.session.host.bootstrap_servers, "client.id": "waiter", "log_level": 0}) as producer:
+        for dish in ("soup", "tea", "bad egg", "rice", "pie", "salad", "toast", "cake", "stew", "fish", "tart", "beans"):
+            producer.produce("jobs", dish)
+    yield lambda: cluster.groups["cooks"].lag > 7
+    yield lambda: cluster.groups["cooks"].lag <= 7
+    yield from take(window, folder / "in-flight.png", settle_s=0.3)
+
+
 def main() -> None:
     os.environ.update(QT_QPA_PLATFORM="offscreen", LANGUAGE="en")
-    parts = {"pages": show_pages, "tutorial": show_tutorial, "film": film_failover, "streams": show_restore}
+    parts = {"pages": show_pages, "tutorial": show_tutorial, "film": film_failover, "streams": show_restore, "queue": show_queue}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", nargs="?", type=Path, default=PICTURES)
     parser.add_argument("--only", choices=parts)

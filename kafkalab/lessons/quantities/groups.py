@@ -1,9 +1,13 @@
-"""Quantities of consumer groups."""
+"""Quantities of consumer groups and share groups."""
 
 from __future__ import annotations
 
+from typing import Final
+
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry.events import GroupStateChanged
+from kafkalab.engine.telemetry.share import DeliveryCounts, InFlightKey, InFlightLevel
+from kafkalab.lessons.errors import unknown_word
 from kafkalab.lessons.facts import Facts
 from kafkalab.lessons.quantities.table import Value, quantity
 from kafkalab.lessons.quantities.topics import partitions_at
@@ -56,6 +60,26 @@ def lag(facts: Facts, group: str, place: str) -> Value:
         if leader is not None
     ]
     return sum(lags) if lags and len(lags) == len(leaders) else None
+
+
+_DELIVERIES: Final = ("held", "holders", *DeliveryCounts._fields)
+
+
+def _check_figure(_group: str, _place: str, figure: str) -> None:
+    if figure not in _DELIVERIES:
+        raise unknown_word(figure, _DELIVERIES)
+
+
+@quantity("deliveries", "GROUP PLACE FIGURE", check=_check_figure)
+def deliveries(facts: Facts, group: str, place: str, figure: str) -> Value:
+    """A figure of a share group, as the leaders report it while its members fetch."""
+    _check_figure(group, place, figure)
+    levels = (facts.levels.get(InFlightKey(one.leader, group, one.topic, one.partition)) for one in partitions_at(facts, place))
+    if not (flights := [one for one in levels if isinstance(one, InFlightLevel)]):
+        return None
+    if figure == "holders":
+        return len({one.member_id for flight in flights for one in flight.ranges if one.state == "acquired"})
+    return sum(flight.count("acquired") if figure == "held" else getattr(flight.counts, figure) for flight in flights)
 
 
 @quantity("assignor", "GROUP")

@@ -68,8 +68,9 @@ def inspect_group(group: Group, now_ms: float) -> Inspection:
 
 def _epochs_of(group: Group) -> list[Fact]:
     if group.is_consumer_type:
+        types = {"streams": tr("streams protocol (KIP-1071)"), "share": tr("share group (KIP-932)")}
         return [
-            Fact(tr("type"), tr("streams protocol (KIP-1071)") if group.group_type == "streams" else tr("consumer protocol (KIP-848)")),
+            Fact(tr("type"), types.get(group.group_type, tr("consumer protocol (KIP-848)"))),
             Fact(tr("epoch"), format_offset(group.generation)),
             Fact(
                 tr("assignment epoch"),

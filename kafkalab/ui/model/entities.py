@@ -443,7 +443,7 @@ class Group:
     state: str = "Empty"
     since_ms: float = 0.0
     cause: str = ""  # of the last change of state
-    group_type: str = "classic"  # or "consumer" (KIP-848), "streams" (KIP-1071)
+    group_type: str = "classic"  # or "consumer" (KIP-848), "streams" (KIP-1071), "share" (KIP-932)
     generation: int = -1  # the group epoch of a consumer group
     assignment_epoch: int = -1  # of a consumer group: the epoch of the target assignment
     coordinator_id: int = -1
@@ -472,6 +472,11 @@ class Group:
     def is_consumer_type(self) -> bool:
         """Whether the coordinator assigns the partitions (KIP-848) or tasks (KIP-1071)."""
         return self.group_type != "classic"
+
+    @property
+    def is_share_type(self) -> bool:
+        """Whether its members share the records of a partition. Its committed offsets are then the start offsets."""
+        return self.group_type == "share"
 
     @property
     def epoch_words(self) -> str:

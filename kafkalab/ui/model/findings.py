@@ -13,20 +13,21 @@ if TYPE_CHECKING:
     from kafkalab.ui.model.cluster import ClusterModel
 
 _KINDS_OF_LESSON: Final = {
-    "first-record": ("unknown-topic", "topic-by-typo", "missing-source-topic"),
+    "first-record": ("unknown-topic", "topic-by-typo"),
     "bootstrap": ("address-not-reached", "metadata-storm", "reconnect-storm", "login-storm", "leaked-connections", "removed-version"),
-    "keys": ("hot-partition", "key-in-two-partitions", "not-copartitioned"),
+    "keys": ("hot-partition", "key-in-two-partitions"),
     "batches": ("tiny-batches", "producer-per-record"),
     "full-buffer": ("throttled",),
     "offsets": ("began-at-end", "same-offset", "never-commits", "commits-each-record", "commits-backwards"),
-    "groups": ("no-partitions", "different-subscriptions", "more-instances-than-tasks"),
-    "compaction": ("long-restore",),
+    "groups": ("no-partitions", "different-subscriptions"),
     "rebalance": ("max-poll-interval", "missed-heartbeats", "rebalance-loop", "same-instance-id"),
+    "queue": ("poison-record", "locks-expire"),
     "retention": ("offset-out-of-range", "timestamps-in-seconds"),
     "failover": ("former-leader",),
     "lose-a-record": ("acks-all-one-replica",),
     "write-twice": ("retries-without-idempotence",),
     "exactly-once": ("open-transaction", "fenced-by-twin"),
+    "word-count": ("missing-source-topic", "not-copartitioned", "more-instances-than-tasks", "long-restore"),
 }
 LESSON_OF_FINDING: Final = {kind: lesson for lesson, kinds in _KINDS_OF_LESSON.items() for kind in kinds}
 """By kind: the lesson that teaches what lies behind it."""

@@ -15,9 +15,10 @@ from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupOffsetLevel
 from kafkalab.engine.telemetry.rebalances import RebalanceStepped
+from kafkalab.engine.telemetry.share import InFlightLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import ChangeSet, Part
-from kafkalab.ui.model.entities import Group, GroupPartition, Topic
+from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Topic
 from kafkalab.ui.model.feed import LevelsByKind
 from kafkalab.ui.model.rates import HISTORY_POINTS_MAX, SAMPLE_INTERVAL_MS, TimeSeries
 from kafkalab.ui.model.rebalances import RebalanceLog
@@ -71,6 +72,13 @@ class Groups:
         """By group and partition: a committed offset that :meth:`is_before_samples`, and the timestamp of its record."""
         self.is_fetching_times = False
         """While it is set, a record's time stands in for later commits until the next one is fetched."""
+        self._flights: dict[tuple[str, str, int], dict[int, InFlightLevel]] = {}
+        """By share group, topic and partition, and then by the broker that has reported."""
+
+    def flight_of(self, group_id: str, partition: Partition) -> InFlightLevel | None:
+        """A share group's records in flight. Locks end with the leader epoch, so the report of an earlier one does not count."""
+        reports = self._flights.get((group_id, partition.topic, partition.partition), {}).values()
+        return next((one for one in reports if one.leader_epoch >= partition.leader_epoch), None)
 
     def stepped(self, event: RebalanceStepped, change: ChangeSet) -> None:
         """Apply a step of a rebalance."""
@@ -134,7 +142,14 @@ class Groups:
         return changed
 
     def apply_offsets(self, levels: LevelsByKind, change: ChangeSet) -> None:
-        """Apply committed offsets."""
+        """Apply committed offsets, and the records in flight of share groups."""
+        for key, level in levels.get("in flight", ()):
+            reports = self._flights.setdefault(place := (key.group_id, key.topic, key.partition), {})
+            reports.pop(key.node_id, None)
+            if level is not None:
+                reports[key.node_id] = level
+            elif not reports:
+                del self._flights[place]
         for key, level in levels.get("groupoffset", ()):
             self._update_offset(key.group_id, TopicPartition(key.topic, key.partition), level, change)
 
@@ -187,15 +202,16 @@ class Groups:
             lag, lag_ms, committed_count, group.is_lag_ms_lower_bound = 0, 0.0, 0, False
             for tp, place in group.partitions.items():
                 watermarks = self._watch(tp, topics, now_ms)
+                done = self._follow_flight(group, place, topics) if group.is_share_type else 0
                 committed_count += place.committed >= 0
                 if watermarks is None:
                     place.sampled = place.committed, -1
                     continue
                 is_before_samples = 0 <= place.committed < watermarks.first
-                if is_before_samples or place.sampled != (place.committed, watermarks.last):
+                if is_before_samples or group.is_share_type or place.sampled != (place.committed, watermarks.last):
                     written_ms = self.record_times.get((group.group_id, tp), (-1, -1))[1] if is_before_samples else -1
                     group.is_lag_ms_lower_bound |= is_before_samples and written_ms < 0
-                    _note_lag(place, watermarks, written_ms, now_ms)
+                    _note_lag(place, watermarks, written_ms, now_ms, done)
                 if place.lag:
                     place.lag_ms = max(now_ms - place.behind_since_ms, 0.0)
                     lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
@@ -209,6 +225,14 @@ class Groups:
                 if lag != group.lag or lag_ms != group.lag_ms:
                     change.groups.add(group.group_id)
             group.lag, group.lag_ms = lag, lag_ms
+
+    def _follow_flight(self, group: Group, place: GroupPartition, topics: Mapping[str, Topic]) -> int:
+        """Take the leader's start offset, which is newer than the coordinator's. Returns how many later offsets are done."""
+        partition = topics[place.topic].partitions.get(place.partition) if place.topic in topics else None
+        if partition is None or (flight := self.flight_of(group.group_id, partition)) is None:
+            return 0
+        place.committed = flight.start_offset
+        return flight.count("acknowledged", "archived")
 
     def _watch(self, tp: TopicPartition, topics: Mapping[str, Topic], now_ms: float) -> _Watermarks | None:
         topic = topics.get(tp.topic)
@@ -230,11 +254,15 @@ def _enter(group: Group, state: str, at_ms: float) -> None:
         group.rebalance_began_ms = at_ms
 
 
-def _note_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: float, now_ms: float) -> None:
-    """:param written_ms: the timestamp of the record at the committed offset, -1: not known."""
+def _note_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: float, now_ms: float, done: int) -> None:
+    """Note the lag in one partition.
+
+    :param written_ms: the timestamp of the record at the committed offset, -1: not known.
+    :param done: offsets beyond the committed one that are no lag.
+    """
     place.sampled = place.committed, watermarks.last
     # A commit may be reported before the high watermark that made it possible.
-    lag = max(watermarks.last - place.committed, 0) if place.committed >= 0 else 0
+    lag = max(watermarks.last - place.committed - done, 0) if place.committed >= 0 else 0
     since_ms = watermarks.passed_at(place.committed) if lag else -1.0
     if written_ms >= 0:
         since_ms = min(since_ms, written_ms)
@@ -260,6 +288,8 @@ def has_offsets(group: Group) -> bool:
 def group_words(group: Group) -> str:
     """The second line of a group's card."""
     first = tr("{name} assignor").format(name=group.protocol) if group.standing == "Stable" and group.protocol else group.sign.word
+    if group.is_share_type and group.standing == "Stable":
+        first = tr("share group")
     if not has_offsets(group):
         return first
     return " · ".join((first, tr("lag {lag}").format(lag=format_count(group.lag)), group.lag_time_words))

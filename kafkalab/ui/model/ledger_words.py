@@ -49,6 +49,7 @@ _CAUSES: Final = {
     "acks_0": translatable("With acks=0, the producer {client} asks for no answer."),
     "new_consumer": translatable("The consumer {client} began at the committed offset."),
     "seek": translatable("The consumer {client} of group {group} changed its position."),
+    "not_accepted": translatable("Share group {group} had not accepted them: they were released, or their lock or session had ended."),
     "commit": translatable("An offset beyond them was committed for group {group}."),
     "deleted": translatable("They were deleted before group {group} had fetched them."),
 }

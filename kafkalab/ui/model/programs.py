@@ -43,6 +43,7 @@ COMMON_APIS: Final = frozenset(
         "SaslHandshake", "SaslAuthenticate",
         "JoinGroup", "SyncGroup", "Heartbeat", "LeaveGroup", "OffsetCommit", "OffsetFetch",
         "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "AddPartitionsToTxn", "AddOffsetsToTxn", "TxnOffsetCommit", "EndTxn",
+        "ShareGroupHeartbeat", "ShareFetch", "ShareAcknowledge",
         "GetTelemetrySubscriptions", "PushTelemetry",
     }
 )  # fmt: skip

@@ -43,6 +43,11 @@ def install(context: WindowContext) -> None:
 
         return PositionTab(context, chosen)
 
+    def in_flight() -> QWidget:
+        from kafkalab.ui.features.groups.in_flight_tab import InFlightTab
+
+        return InFlightTab(context, chosen)
+
     def rebalances() -> QWidget:
         from kafkalab.ui.features.groups.rebalances_tab import RebalancesTab
 
@@ -77,6 +82,9 @@ def install(context: WindowContext) -> None:
     page.facts = lambda: text_table((), ()) if (group := chosen()) is None else group_table(group)
     context.add_tab(GROUP, "offsets", tr("Position", "of a group"), offsets, order=5, help_page="groups.md#offsets").takes_focus = True
     context.add_tab(GROUP, "rebalances", tr("Rebalances"), rebalances, order=30, help_page="groups.md#rebalances")
+    tab = context.add_tab(GROUP, "in_flight", tr("Records in flight"), in_flight, order=7, help_page="share-groups.md#in-the-window")
+    # Only the leaders know these records, and no request asks for them.
+    tab.is_offered = lambda: (group := chosen()) is not None and group.is_share_type and context.cluster.attachment is None
     _GroupActions(context, chosen).register()
 
 
@@ -91,10 +99,10 @@ class _GroupActions:
         context = self._context
         on, reset = [LinkKind.GROUP], partial(context.show_field, GROUP, "offsets")
         commands = ["reset_offsets", "set_offsets"]
-        add_change(context, Action("groups.reset", tr("Reset offsets…"), reset, on=on, commands=commands, why_not=self._why_no_group))
+        add_change(context, Action("groups.reset", tr("Reset offsets…"), reset, on=on, commands=commands, why_not=self._why_no_commits))
         tip = tr("Saves the committed offsets as a CSV file, to which the group can be reset later.")
         context.registry.add(
-            Action("groups.export", tr("Export offsets…"), self._export, menu="Group", on=on, tip=tip, why_not=self._why_no_group)
+            Action("groups.export", tr("Export offsets…"), self._export, menu="Group", on=on, tip=tip, why_not=self._why_no_commits)
         )
         for name, text, run, command, why_not in (
             ("groups.remove_members", tr("Remove members…"), self._remove_members, "remove_members", self._why_no_members),
@@ -112,8 +120,12 @@ class _GroupActions:
     def _why_no_group(self) -> str:
         return "" if self._group() else tr("Select a group first.")
 
+    def _why_no_commits(self) -> str:
+        is_shared = (group := self._group()) is not None and group.is_share_type
+        return tr("This is for consumer groups. kafka-share-groups.sh manages a share group.") if is_shared else self._why_no_group()
+
     def _why_no_members(self) -> str:
-        return tr("The group has no members.") if (group := self._group()) and not group.members else self._why_no_group()
+        return tr("The group has no members.") if (group := self._group()) and not group.members else self._why_no_commits()
 
     def _why_no_deletion(self) -> str:
         return tr("A group can be deleted once it has no members.") if (group := self._group()) and group.members else self._why_no_group()

@@ -82,7 +82,7 @@ def _without_members(cluster: ClusterModel, group: Group) -> Diagnosis | None:
         return None
     name, cause = group.group_id, ""
     headline = trn("{group} has no members, and {n} record waits.", "{group} has no members, and {n} records wait.", group.lag, group=name)
-    if unread:
+    if unread and not group.is_share_type:
         cause = tr(
             "The records of {partitions} are not counted, because no offset is committed. auto.offset.reset decides where reading starts."
         ).format(partitions=join_names(sorted(str(one.topic_partition) for one in unread)))
@@ -110,6 +110,8 @@ def group_line(group: Group, now_ms: float) -> str:
 def _protocol_words(group: Group) -> str:
     if group.group_type == "streams":
         return tr("streams protocol, {assignor}").format(assignor=group.protocol)
+    if group.is_share_type:
+        return tr("share group")
     if group.is_consumer_type:
         return tr("consumer protocol, {assignor}").format(assignor=group.protocol)
     if group.protocol_type == "consumer":

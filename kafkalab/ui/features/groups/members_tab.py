@@ -236,6 +236,8 @@ class GroupsView(StageView):
 
             tables: dict[str, Iterable[tuple[str, Iterable[str]]]]
             tables = {"consumer": consumer_states.VALID_PREVIOUS.items(), "streams": streams_states.VALID_PREVIOUS.items()}
+            # Members of a share group never give a partition up, so there is nothing between these states.
+            tables["share"] = (("Empty", ["Stable"]), ("Stable", ["Empty"]), ("Dead", ["Empty"]))
             states = tables.get(group.group_type, VALID_PREVIOUS.items())
             shown = self._diagrams[group.group_type] = StateDiagram({str(state): set(map(str, before)) for state, before in states})
             shown.set_theme(self._theme)

@@ -43,6 +43,7 @@ class OffsetRow(NamedTuple):
     committed: int
     new: int
     log: range
+    done: int = 0  # offsets from the committed one on that a share group has finished
 
     @property
     def shift(self) -> int:
@@ -53,7 +54,7 @@ class OffsetRow(NamedTuple):
     def lag(self) -> int:
         """After the reset, if one is previewed."""
         offset = self.new if self.new >= 0 else self.committed
-        return max(0, self.log.stop - offset) if min(offset, self.log.stop) >= 0 else -1
+        return max(0, self.log.stop - offset - self.done) if min(offset, self.log.stop) >= 0 else -1
 
 
 _COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
@@ -85,6 +86,8 @@ _COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
         tone=lambda _: Tone.MUTED,
     ),
 )
+_OF_RESETS: Final = (2, 3)
+"""The columns that a share group lacks."""
 
 
 class OffsetsTab(StageView):
@@ -136,6 +139,10 @@ class OffsetsTab(StageView):
         """Follow the selected group, and keep the preview fresh."""
         super().refresh()
         group = self._chosen()
+        is_shared = group is not None and group.is_share_type
+        self.form.setVisible(not is_shared)
+        for column in _OF_RESETS:
+            self.table.setColumnHidden(column, is_shared)
         self.form.offer(
             sorted(group.partitions) if group else (),
             sorted(name for name, one in self._context.cluster.topics.items() if not one.internal),
@@ -205,16 +212,21 @@ class OffsetsTab(StageView):
         for tp, place in sorted(group.partitions.items()):
             if (partition := self._context.cluster.partition(*tp)) is not None:
                 committed, end = sampled_position(place, partition)
-                rows.append(OffsetRow(tp, committed, -1, range(partition.log_start_offset, end)))
+                done = end - committed - place.lag if group.is_share_type else 0
+                rows.append(OffsetRow(tp, committed, -1, range(partition.log_start_offset, end), done))
         return rows
 
     def _offer_entries(self, menu: QMenu, index: QModelIndex) -> None:
         context, row = self._context, self.table.shown.rows[index.row()]
         menu.addAction(
             tr("Show records from here"),
-            partial(show_records, context, row.partition.topic, row.partition.partition, max(row.log.start, row.log.stop - row.lag)),
+            partial(
+                show_records, context, row.partition.topic, row.partition.partition, max(row.log.start, row.log.stop - row.lag - row.done)
+            ),
         )
         group = context.cluster.groups.get(self._group_id)
+        if group and group.is_share_type:
+            return
         if group and not group.members and (place := group.partitions.get(row.partition)) and not why_read_only(context.cluster.attachment):
             asked, undo = (
                 call("set_offsets", group.group_id, {str(row.partition): one}) for one in (None, (place.committed, place.metadata))

@@ -44,6 +44,7 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
     "members": (GROUP, "members"),
     "rebalances": (GROUP, "rebalances"),
     "group-ledger": (GROUP, "ledger"),
+    "in-flight": (GROUP, "in_flight"),
     "topology": (GROUP, "topology"),
     "connectors": (CONNECT, "connectors"),
     "workers": (CONNECT, "workers"),

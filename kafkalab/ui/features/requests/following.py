@@ -12,7 +12,9 @@ from kafkalab.ui.language import tr
 from kafkalab.ui.shell.requests_focus import Picked
 from kafkalab.ui.theme.formats import format_count
 
-_OF_MEMBERS: Final = frozenset({"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat"})
+_OF_MEMBERS: Final = frozenset(
+    {"JoinGroup", "SyncGroup", "LeaveGroup", "Heartbeat", "ConsumerGroupHeartbeat", "StreamsGroupHeartbeat", "ShareGroupHeartbeat"}
+)
 
 
 def trails_of(row: Row | None, chosen: FieldNode | None) -> dict[str, Picked]:

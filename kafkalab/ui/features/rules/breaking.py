@@ -32,16 +32,25 @@ class Victim(NamedTuple):
 def of_group(group: Group) -> Victim:
     """Fetch names no group, so the leader moves for the first member."""
     own = {"group": group.group_id}
+    if group.is_share_type:
+        return _of_share_group(own)
     classics: dict[str, dict[str, Any]] = {"failed-commit": own, "expired-session": own, "moved-coordinator": own}
     if fetching := next((member for member in group.members if member.assignment), None):
         classics["moved-leader"] = {"api": "Fetch", "client": fetching.client_id}
     return Victim(Rule(api="OffsetCommit", group=group.group_id), classics)
 
 
+def _of_share_group(own: dict[str, Any]) -> Victim:
+    classics = {"expired-session": own, "moved-coordinator": own, "moved-leader": {**own, "api": "ShareFetch"}}
+    return Victim(Rule(api="ShareFetch", **own), classics)
+
+
 def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
     """Programs often share their library's default id, so the rules also name what this one does."""
     client, group, written = entry.key.client_id, entry.group_id, entry.written
     own: dict[str, Any] = {"client": client}
+    if written is None and group in cluster.groups and cluster.groups[group].is_share_type:
+        return _of_share_group({**own, "group": group})
     classics: dict[str, dict[str, Any]] = {}
     if entry.reads:
         classics["moved-leader"] = {**own, "api": "Fetch"}
@@ -69,5 +78,6 @@ def fill_menu(context: WindowContext, menu: QMenu, victim: Victim) -> None:
             menu.addAction(tr(classic.title), partial(add_rule, context, rule)).setToolTip(visible_lines(tr(classic.tip)))
     menu.addSeparator()
     holds = {"Produce": tr("Hold the next Produce"), "OffsetCommit": tr("Hold the next commit"), "Fetch": tr("Hold the next Fetch")}
+    holds["ShareFetch"] = tr("Hold the next ShareFetch")
     menu.addAction(holds[victim.usual.api or ""], partial(add_rule, context, replace(victim.usual, hold=True, times=1)))
     menu.addAction(tr("Other rule…"), lambda: RuleDialog(context, victim.usual).open())

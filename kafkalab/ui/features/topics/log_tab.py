@@ -11,7 +11,7 @@ from kafkalab.ui.features.topics.segments import SegmentsPanel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.changes import Part
 from kafkalab.ui.model.entities import Partition
-from kafkalab.ui.model.links import Link
+from kafkalab.ui.model.links import Link, LinkKind
 from kafkalab.ui.model.picture.lanes import Scene
 from kafkalab.ui.model.picture.scenes import replica_scene, topic_scene
 from kafkalab.ui.shell.context import TOPIC_KINDS, WindowContext
@@ -105,4 +105,4 @@ class TopicView(StageView):
             self._refresh_when_seen()
 
     def _open(self, link: Link) -> None:
-        self.go_to(link.partition, None)
+        self._context.show_link(link) if link.kind is LinkKind.GROUP else self.go_to(link.partition, None)

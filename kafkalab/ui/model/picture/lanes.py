@@ -25,6 +25,10 @@ class RecordKind(StrEnum):
     COMMITTED = "committed"
     UNREAD = "unread"  # takes the place of COMMITTED in a group's lanes, where "committed" would mean the group's offset
     READ = "read"
+    SETTLED = "settled"  # this and the next three are states in a share group
+    RETURNED = "returned"
+    HELD = "held"
+    GIVEN_UP = "given up"
     UNREPLICATED = "unreplicated"
     OFFLINE = "offline"
     REPLACED = "replaced"
@@ -42,6 +46,10 @@ KIND_WORDS: Final[Mapping[RecordKind, str]] = MappingProxyType(
         RecordKind.COMMITTED: translatable("committed"),
         RecordKind.UNREAD: translatable("still to be read"),
         RecordKind.READ: translatable("already read"),
+        RecordKind.SETTLED: translatable("done", "a record of a share group"),
+        RecordKind.RETURNED: translatable("available again"),
+        RecordKind.HELD: translatable("held by a member"),
+        RecordKind.GIVEN_UP: translatable("given up"),
         RecordKind.UNREPLICATED: translatable("not replicated yet"),
         RecordKind.OFFLINE: translatable("as last reported"),
         RecordKind.REPLACED: translatable("replaced by a newer record"),
@@ -73,6 +81,7 @@ class RecordSpan(NamedTuple):
     kind: RecordKind
     note: str = ""  # written below the records; empty: the legend says enough
     is_gone: bool = False  # the log no longer has them, and may have other records at their offsets
+    label: tuple[str, ...] = ()  # the lines in each of its cells, in place of the key and of the note
 
     @property
     def words(self) -> str:
@@ -137,6 +146,10 @@ class LogLane:
         if (is_read and cell is None) or self.holes_within(offset, offset + 1):
             kinds.append(RecordKind.HOLE)
         return max(kinds, key=RANK.__getitem__, default=None)
+
+    def labelled_at(self, offset: int) -> RecordSpan | None:
+        """The span whose label the cell at an offset has."""
+        return next((span for span in self.spans if span.label and span.first <= offset < span.end), None)
 
     def holes_within(self, first: int, end: int) -> Sequence[tuple[int, int]]:
         """The holes that reach into a range of offsets."""

@@ -6,33 +6,39 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
+from kafkalab.engine.telemetry.share import InFlightLevel
 from kafkalab.ui.language import tr
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.entities import Group, GroupPartition, Partition, Replica, Topic
 from kafkalab.ui.model.links import Link
 from kafkalab.ui.model.offsets import sampled_position
+from kafkalab.ui.model.picture.deliveries import counts_words, delivery_spans
 from kafkalab.ui.model.picture.lanes import LogLane, OffsetMark, RecordKind, RecordSpan, Scene
 from kafkalab.ui.model.picture.records import epochs_of, fill_lane, log_of, main_replica
 from kafkalab.ui.model.states import REPLICA_SIGNS, ReplicaRole, Tone
-from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate, short_name
+from kafkalab.ui.theme.formats import format_bytes, format_count, format_offset, format_rate, join_names, short_name
 
 TAIL_S: Final = 5
 """The tail has at least the records of so many seconds: faster cells could not be read."""
 
 
 def replica_scene(cluster: ClusterModel, partition: Partition) -> Scene:
-    """A lane for each replica of a partition, by broker id."""
+    """A lane for each replica of a partition, by broker id, and one for each share group that reads it."""
     lanes = [_replica_lane(cluster, partition, replica) for _, replica in sorted(partition.replicas.items())]
     logs = [lane.log for lane in lanes if lane.log.stop]
     end = max([0, *(log.stop for log in logs), *(span.end for lane in lanes for span in lane.spans if span.is_gone)])
     log = range(min((log.start for log in logs), default=0), end)
     forks = [end - lane.diverges_at for lane in lanes if lane.diverges_at >= 0]
     tp, main = partition.topic_partition, main_replica(partition)
-    flags = [
-        _flag(group, place.committed)
-        for _, group in sorted(cluster.groups.items())
-        if (place := group.partitions.get(tp)) is not None and place.committed >= 0
-    ]
+    readers = [(group, place) for _, group in sorted(cluster.groups.items()) if (place := group.partitions.get(tp)) is not None]
+    flags = [_flag(group, place.committed) for group, place in readers if place.committed >= 0 and not group.is_share_type]
+    for group, place in readers:
+        if group.is_share_type:
+            lanes.append(lane := _lane(cluster, partition, main, log_of(main)))
+            lane.link, lane.title, lane.detail = group.link, group.group_id, tr("share group")
+            lane.segments, lane.spans = (), [span._replace(note="") for span in lane.spans if not span.is_gone]
+            flight = _add_deliveries(lane, cluster, group, place, partition)
+            forks += [end - flight.start_offset] if flight is not None and flight.ranges else []
     return Scene(
         partition.link,
         {tp: log},
@@ -56,8 +62,14 @@ def group_scene(cluster: ClusterModel, group: Group) -> Scene:
     """A lane for each partition that a group reads."""
     places = [(place, partition) for tp, place in sorted(group.partitions.items()) if (partition := cluster.partition(*tp)) is not None]
     logs = {partition.topic_partition: _readable(place, partition) for place, partition in places}
-    tail = max((max(place.lag, int(partition.records.rate * TAIL_S)) for place, partition in places), default=0)
+    tail = max((max(_unfinished(place), int(partition.records.rate * TAIL_S)) for place, partition in places), default=0)
     return Scene(group.link, logs, tail, [partial(_position_lane, cluster, group, *one) for one in places])
+
+
+def _unfinished(place: GroupPartition) -> int:
+    """The offsets from the committed one on. In a share group some of them are done, and no lag."""
+    committed, end = place.sampled
+    return max(place.lag, end - committed if committed >= 0 else 0)
 
 
 def _tail(partition: Partition, end: int) -> int:
@@ -125,14 +137,38 @@ def _position_lane(cluster: ClusterModel, group: Group, place: GroupPartition, p
     """The lane of a partition that a group reads. It ends where the lag that the window shows elsewhere ends."""
     log, committed = _readable(place, partition), sampled_position(place, partition)[0]
     lane = _lane(cluster, partition, main_replica(partition), log)
+    if group.is_share_type:
+        lane.detail = join_names(sorted(one.client_id for one in group.members if lane.partition in one.assignment))
+        _add_deliveries(lane, cluster, group, place, partition)
+        lane.marks += _offset_marks(partition, log.stop)
+        return lane
     lane.detail = next((one.instance_id or one.client_id for one in group.members if one.member_id == place.member_id), "")
-    lane.spans = [one._replace(kind=RecordKind.UNREAD) if one.kind is RecordKind.COMMITTED else one for one in lane.spans]
+    _mark_progress(lane, committed, RecordKind.READ)
     if committed >= 0:
         lane.marks.append(_flag(group, committed))
-        if log.start < (read := min(committed, log.stop)):
-            lane.spans.append(RecordSpan(log.start, read, RecordKind.READ))
     lane.marks += _offset_marks(partition, log.stop)
     return lane
+
+
+def _mark_progress(lane: LogLane, offset: int, kind: RecordKind) -> None:
+    """Give the records before a group's offset a kind, and leave the others to be read."""
+    lane.spans = [one._replace(kind=RecordKind.UNREAD) if one.kind is RecordKind.COMMITTED else one for one in lane.spans]
+    if lane.log.start < (end := min(offset, lane.log.stop)):
+        lane.spans.append(RecordSpan(lane.log.start, end, kind))
+
+
+def _add_deliveries(
+    lane: LogLane, cluster: ClusterModel, group: Group, place: GroupPartition, partition: Partition
+) -> InFlightLevel | None:
+    """Give a lane the state of its records in a share group. The leader reports those in flight only while members fetch."""
+    flight = cluster.group_tracker.flight_of(group.group_id, partition)
+    start = place.committed if flight is None else flight.start_offset
+    _mark_progress(lane, start, RecordKind.SETTLED)
+    lane.figures = tr("start offset {offset}").format(offset=format_offset(start)) if start >= 0 else ""
+    if flight is not None:
+        lane.spans += delivery_spans(flight, cluster.now_ms)
+        lane.tip = f"{group.group_id} · {lane.partition}\n{counts_words(flight.counts)}".strip()
+    return flight
 
 
 # --- marks and words -------------------------------------------------------------------------------

@@ -44,7 +44,7 @@ BAR_WIDTH_MIN: Final = 3.0
 BAR_RADIUS: Final = 1.0
 SEGMENT_WIDTH_MIN: Final = 8.0
 TICKS_APART_MIN: Final = 70
-_ALWAYS_SEEN: Final = frozenset({*KIND_TONES, RecordKind.UNREPLICATED})
+_ALWAYS_SEEN: Final = frozenset({*KIND_TONES, RecordKind.UNREPLICATED, RecordKind.HELD})
 
 
 class Placed(NamedTuple):
@@ -151,7 +151,10 @@ class Drawing:
             lines = [] if self._scene.is_one_partition else [_last_digits(offset, box.width() - 4)]
             if cell is not None and kind is not RecordKind.HOLE and box.width() > CELL_HEIGHT:
                 lines.append(cell_words(cell))
-            self._write_in_cell(box, lines, look, is_value=cell is not None and cell.key is None)
+            if box.width() > CELL_HEIGHT and (span := lane.labelled_at(offset)) is not None:
+                self._write_in_cell(box, [*lines, *span.label][-2:], look)
+            else:
+                self._write_in_cell(box, lines, look, is_value=cell is not None and cell.key is None)
 
     def _write_in_cell(self, box: QRectF, lines: Sequence[str], look: Look, *, is_value: bool = False) -> None:
         """A key is shortened in its middle. A value is shortened at its end, since the cell has only its beginning."""
@@ -247,6 +250,8 @@ class Drawing:
             is_in_sight = span.first < axis.end and axis.first < span.end
             if span.kind not in KIND_TONES and not (is_in_sight and (span.end - span.first) * axis.step >= 1):
                 continue
+            if span.label and axis.step - CELL_GAP > CELL_HEIGHT:
+                continue
             if not is_in_sight and span.is_gone and span.kind is not RecordKind.LOST:
                 continue
             box, words, tone = one.box(span.first, span.end), span.note, self._theme.tone(KIND_TONES.get(span.kind, Tone.MUTED))
@@ -319,6 +324,9 @@ class Drawing:
     def _draw_legend(self) -> None:
         """Name the kinds that are in sight. Without room for all, the ordinary ones are left out."""
         entries: list[tuple[Look | None, str]] = [(None, self._segment_words)] if self._segment_words else []
+        if RecordKind.COMMITTED in self._legend:
+            # In the lane of a share group, below the replicas, they look the same.
+            self._legend.pop(RecordKind.UNREAD, None)
         entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in RecordKind if kind in self._legend]
         widths = [text_width(words, self._font) + 44 for _, words in entries]
         while sum(widths) > self._area.width() and len(entries) > 1:

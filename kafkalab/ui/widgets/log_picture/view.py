@@ -417,7 +417,7 @@ def _record_words(one: Placed, offset: int) -> str:
     kind, cell, segment = one.kind_at(offset), one.cells.get(offset), one.lane.segment_at(offset)
     lines = [f"{one.lane.title} · " + tr("offset {offset}").format(offset=format_offset(offset))]
     lines += [] if cell is None else [cell_words(cell)]
-    lines += [] if kind is None else [tr(KIND_WORDS[kind])]
+    lines += [] if kind is None else [span.note if (span := one.lane.labelled_at(offset)) else tr(KIND_WORDS[kind])]
     if cell is not None and cell.replaced_by >= 0:
         lines.append(tr("the next record of its key is at offset {offset}").format(offset=format_offset(cell.replaced_by)))
     return "\n".join(lines if segment is None else [*lines, segment_words(segment)])

@@ -184,8 +184,8 @@ def test_every_word_for_a_page_or_control_leads_somewhere(window: MainWindow, tm
     def words(word: str, usage: str) -> list[str]:
         return [word, *(names[one] for one in usage.split() if one in names)]
 
-    # This cluster has no ensemble and no Java program, so it lacks these tabs and their buttons.
-    absent = {"zookeeper", "migration", "migrate", "roll-back", "java", "topology"}
+    # This cluster has no ensemble, Java program or share group, so it lacks these tabs and their buttons.
+    absent = {"zookeeper", "migration", "migrate", "roll-back", "java", "topology", "in-flight"}
     for word, usage in PAGES.items():
         if word in absent:
             continue

@@ -1,0 +1,103 @@
+"""A share group's records in flight as a table, with the sums of their outcomes."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.share import RangeInFlight
+from kafkalab.ui.features.groups.chosen import ChosenGroup
+from kafkalab.ui.itemmodels.tables import Column
+from kafkalab.ui.language import tr, translatable, trn
+from kafkalab.ui.model.changes import Part
+from kafkalab.ui.model.picture.deliveries import KIND_OF_STATE, counts_words, lock_left_s
+from kafkalab.ui.model.picture.lanes import KIND_WORDS, range_words
+from kafkalab.ui.model.states import Tone
+from kafkalab.ui.shell.changes.parts import stage_column
+from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.shell.records_focus import show_records
+from kafkalab.ui.shell.stage_view import StageView
+from kafkalab.ui.shell.table_panel import TablePanel
+from kafkalab.ui.widgets.basic import DOCK_PADDING, EmptyState, label
+
+
+class InFlightRow(NamedTuple):
+    """Consecutive offsets of a partition."""
+
+    partition: TopicPartition
+    offsets: RangeInFlight
+    lock_left_s: int
+    delivery_limit: int
+
+
+_COLUMNS: Final[tuple[Column[InFlightRow], ...]] = (
+    Column(translatable("Partition"), lambda row: str(row.partition), name=True),
+    Column(
+        translatable("Offsets"),
+        lambda row: range_words(row.offsets.first_offset, row.offsets.last_offset + 1),
+        lambda row: row.offsets.first_offset,
+        mono=True,
+    ),
+    Column(translatable("State"), lambda row: tr(KIND_WORDS[KIND_OF_STATE[row.offsets.state]]), detail=lambda row: row.offsets.state),
+    Column(translatable("Held by"), lambda row: row.offsets.client_id, name=True, detail=lambda row: row.offsets.member_id),
+    Column(
+        translatable("Lock ends in"),
+        lambda row: tr("{seconds} s").format(seconds=row.lock_left_s) if row.offsets.state == "acquired" else "",
+        lambda row: row.lock_left_s,
+        mono=True,
+    ),
+    Column(
+        translatable("Delivery count"),
+        lambda row: f"{row.offsets.delivery_count} / {row.delivery_limit}",
+        lambda row: row.offsets.delivery_count,
+        mono=True,
+        tone=lambda row: Tone.WARN if row.offsets.delivery_count > 1 else Tone.MUTED,
+    ),
+)
+
+
+class InFlightTab(StageView):
+    """A double click opens the records."""
+
+    PARTS = (Part.GROUPS, Part.RATES)
+
+    def __init__(self, context: WindowContext, chosen: ChosenGroup) -> None:
+        super().__init__()
+        self._cluster, self._chosen = context.cluster, chosen
+        self.panel = TablePanel(
+            context,
+            "in_flight",
+            tr("Records in flight"),
+            _COLUMNS,
+            lambda row: (row.partition, row.offsets.first_offset),
+            widths=(160, 150, 190, 150, 100, 110),
+            empty=EmptyState(tr("No record is in flight: the members have acknowledged all that they were given.")),
+        )
+        self.panel.activated.connect(
+            lambda row: show_records(context, row.partition.topic, row.partition.partition, row.offsets.first_offset)
+        )
+        self.counts = label("", "muted", selectable=True, wrap=True)
+        self.counts.setContentsMargins(DOCK_PADDING, 8, DOCK_PADDING, 2)
+        column = stage_column(self)
+        column.addWidget(self.counts)
+        column.addWidget(self.panel, 1)
+        context.selection.changed.connect(self._refresh_when_seen)
+
+    def refresh(self) -> None:
+        """Show the chosen group."""
+        super().refresh()
+        cluster, group = self._cluster, self._chosen()
+        partitions = (one for tp in sorted(group.partitions if group else ()) if (one := cluster.partition(*tp)) is not None)
+        flights = {
+            one.topic_partition: flight for one in partitions if group and (flight := cluster.group_tracker.flight_of(group.group_id, one))
+        }
+        rows = [
+            InFlightRow(tp, one, lock_left_s(flight, one, cluster.now_ms), flight.delivery_limit)
+            for tp, flight in flights.items()
+            for one in flight.ranges
+        ]
+        omitted = sum(flight.omitted for flight in flights.values())
+        self.panel.set_rows(rows, trn("{n} later range is left out", "{n} later ranges are left out", omitted) if omitted else "")
+        counts = counts_words(*(flight.counts for flight in flights.values()))
+        self.counts.setText(tr("Since the leaders began to serve this group: {counts}").format(counts=counts))
+        self.counts.setVisible(bool(counts))
