@@ -88,6 +88,7 @@ class ShareWorld(World):
             request = codec.decode_request(api_key, version, codec.encode_request_body(api_key, version, body))
             answer = Answer()
             ctx = RequestContext(answer, connection, api_key, version, 1, f"client-{member_id}")
+            ctx.access = member.access
             try:
                 api.handle(self.brokers[node_id].services, ctx, request)
             except ApiError as refusal:
@@ -97,7 +98,7 @@ class ShareWorld(World):
             return answer.body if member.waits else answer
 
         member: Any = ShareMember(ask, self.topic_ids["t"], member_id, partitions=partitions)
-        member.waits = waits
+        member.waits, member.access = waits, None
         member.disconnect = lambda: [callback() for callback in list(connection.when_closed.values())]
         return member
 

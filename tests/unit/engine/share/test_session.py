@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import uuid
+from types import SimpleNamespace
 from typing import TYPE_CHECKING
 
 import pytest
@@ -76,6 +77,18 @@ def test_partitions_that_are_forgotten_or_unknown(world: ShareWorld) -> None:
     assert rows(response)[5].error_code == Errors.UNKNOWN_TOPIC_ID and acquired(response) == [(0, 1, 1)]
     world.delete("t")
     assert world.level() is None and a.acknowledge((0, 1, ACCEPT)) is Errors.UNKNOWN_TOPIC_ID
+
+
+def test_the_permission_for_a_topic_is_checked_for_each_request(world: ShareWorld) -> None:
+    world.add(1, 1)
+    a = world.member("a")
+    a.take(max_records=1)
+    a.access = SimpleNamespace(allows=lambda operation, resource_type, name: name != "t")
+    response = a.fetch(topics=[])
+    assert rows(response)[0].error_code == Errors.TOPIC_AUTHORIZATION_FAILED and not rows(response)[0].records
+    assert a.acknowledge((0, 0, ACCEPT)) is Errors.TOPIC_AUTHORIZATION_FAILED
+    a.access = None
+    assert a.take((0, 0, ACCEPT)) == [(1, 1, 1)]
 
 
 @pytest.mark.parametrize("world", [{"group.share.max.share.sessions": "1", "group.share.max.size": "1"}], indirect=True)
