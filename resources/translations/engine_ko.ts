@@ -598,6 +598,14 @@
       <translation>에포크 {epoch}</translation>
     </message>
     <message>
+      <source>opens its share session</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>ends its share session</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>a producer id</source>
       <translation>프로듀서 ID</translation>
     </message>
@@ -632,6 +640,10 @@
     <message>
       <source>no records</source>
       <translation>레코드 없음</translation>
+    </message>
+    <message>
+      <source>{partition} @ {offsets}, delivery {count}</source>
+      <translation type="unfinished" />
     </message>
     <message numerus="yes">
       <source>{n} brokers</source>
@@ -3333,6 +3345,10 @@
       <source>member {member}: {reason}</source>
       <translation>멤버 {member}: {reason}</translation>
     </message>
+    <message>
+      <source>a rule has expired its session</source>
+      <translation type="unfinished" />
+    </message>
   </context>
   <context>
     <name>kafkalab/engine/coordinator/group/epochs/telemetry.py</name>
@@ -3471,14 +3487,6 @@
     <message>
       <source>member {member} left</source>
       <translation>멤버 {member} 탈퇴</translation>
-    </message>
-    <message>
-      <source>member {member}: {reason}</source>
-      <translation>멤버 {member}: {reason}</translation>
-    </message>
-    <message>
-      <source>a rule has expired its session</source>
-      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -4082,6 +4090,53 @@
     <message>
       <source>{client} wrote the timestamp {timestamp} to {topic}, which Kafka reads as {read}. It probably means {meant}, in seconds.</source>
       <translation>{client} 클라이언트가 {topic} 토픽에 쓴 타임스탬프 {timestamp}을(를) Kafka는 {read} 날짜로 읽습니다. 초 단위로 {meant} 날짜를 뜻한 것으로 보입니다.</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/engine/findings/diagnoses/share.py</name>
+    <message>
+      <source>Poison record</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Reject a record that can never be processed, instead of releasing it. The group's errors.deadletterqueue.topic.name keeps such records for a later look.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Group {group} has given up offset {offset} of {partition} after {count} deliveries: {client} released it again.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Group {group} has given up offset {offset} of {partition} after {count} deliveries: {client} ended with it.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>The copy to {topic} has failed: {reason}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>It is copied to {topic}.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No member will get it again.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Locks expire during the work</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Lower max.poll.records, renew the locks while you work, or raise the group's share.record.lock.duration.ms.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{client} did not acknowledge {partition} @ {offsets} within the lock's {span}, so group {group} gives them up.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{client} did not acknowledge {partition} @ {offsets} within the lock's {span}, so they are delivered again.</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
@@ -5677,15 +5732,19 @@
       <source>no answer reached {client}</source>
       <translation>{client}에 응답이 도달하지 않음</translation>
     </message>
-    <message>
-      <source>No rebalance or reset was recorded between the two fetches.</source>
-      <translation>두 페치 사이에 기록된 리밸런스나 재설정이 없습니다.</translation>
-    </message>
     <message numerus="yes">
       <source>{client} fetched {n} records again</source>
       <translation>
         <numerusform>{client}이(가) 레코드 {n}개를 다시 페치</numerusform>
       </translation>
+    </message>
+    <message>
+      <source>no member of the share group had accepted them</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No rebalance or reset was recorded between the two fetches.</source>
+      <translation>두 페치 사이에 기록된 리밸런스나 재설정이 없습니다.</translation>
     </message>
     <message>
       <source>it began at the committed offset</source>

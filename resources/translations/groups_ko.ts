@@ -140,6 +140,10 @@
       <translation>리밸런스</translation>
     </message>
     <message>
+      <source>Records in flight</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Reset offsets…</source>
       <translation>오프셋 재설정…</translation>
     </message>
@@ -162,6 +166,10 @@
     <message>
       <source>Select a group first.</source>
       <translation>먼저 그룹을 선택하세요.</translation>
+    </message>
+    <message>
+      <source>This is for consumer groups. kafka-share-groups.sh manages a share group.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The group has no members.</source>
@@ -251,12 +259,65 @@
       <translation>스트림즈 프로토콜, {assignor}</translation>
     </message>
     <message>
+      <source>share group</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>consumer protocol, {assignor}</source>
       <translation>consumer 프로토콜, {assignor}</translation>
     </message>
     <message>
       <source>{name} assignor</source>
       <translation>{name} 할당 전략</translation>
+    </message>
+  </context>
+  <context>
+    <name>kafkalab/ui/features/groups/in_flight_tab.py</name>
+    <message>
+      <source>Partition</source>
+      <translation>파티션</translation>
+    </message>
+    <message>
+      <source>Offsets</source>
+      <translation>오프셋</translation>
+    </message>
+    <message>
+      <source>State</source>
+      <translation>상태</translation>
+    </message>
+    <message>
+      <source>Held by</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Lock ends in</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>Delivery count</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Records in flight</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>No record is in flight: the members have acknowledged all that they were given.</source>
+      <translation type="unfinished" />
+    </message>
+    <message numerus="yes">
+      <source>{n} later ranges are left out</source>
+      <translation type="unfinished">
+        <numerusform />
+      </translation>
+    </message>
+    <message>
+      <source>Since the leaders began to serve this group: {counts}</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>

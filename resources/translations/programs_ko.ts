@@ -150,6 +150,18 @@
   <context>
     <name>kafkalab/ui/features/programs/gauges.py</name>
     <message>
+      <source>Records held</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Failed</source>
+      <translation>실패</translation>
+    </message>
+    <message>
+      <source>released, rejected, or not confirmed</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>{used} of {limit}</source>
       <translation>{limit} 중 {used}</translation>
     </message>
@@ -352,6 +364,12 @@
       <source>At its last report {n} records were in the buffer. Records that had not reached a broker are lost.</source>
       <translation>
         <numerusform>마지막 보고 때 버퍼에 레코드 {n}개가 있었습니다. 브로커에 도달하지 못한 레코드는 유실됩니다.</numerusform>
+      </translation>
+    </message>
+    <message numerus="yes">
+      <source>At its last report it held {n} records. The end of its connection has released them to the other members.</source>
+      <translation type="unfinished">
+        <numerusform />
       </translation>
     </message>
     <message numerus="yes">

@@ -16,6 +16,10 @@
       <translation>다음 Fetch 보류</translation>
     </message>
     <message>
+      <source>Hold the next ShareFetch</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Other rule…</source>
       <translation>다른 규칙…</translation>
     </message>

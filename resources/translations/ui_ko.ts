@@ -230,12 +230,16 @@
       <translation>열기</translation>
     </message>
     <message>
-      <source>type</source>
-      <translation>유형</translation>
-    </message>
-    <message>
       <source>streams protocol (KIP-1071)</source>
       <translation>스트림즈 프로토콜(KIP-1071)</translation>
+    </message>
+    <message>
+      <source>share group (KIP-932)</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>type</source>
+      <translation>유형</translation>
     </message>
     <message>
       <source>consumer protocol (KIP-848)</source>
@@ -2432,6 +2436,10 @@
       <translation>{name} 할당 전략</translation>
     </message>
     <message>
+      <source>share group</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>lag {lag}</source>
       <translation>랙 {lag}</translation>
     </message>
@@ -2644,6 +2652,10 @@
     <message>
       <source>The consumer {client} of group {group} changed its position.</source>
       <translation>{group} 그룹의 {client} 컨슈머가 위치를 바꿨습니다.</translation>
+    </message>
+    <message>
+      <source>Share group {group} had not accepted them: they were released, or their lock or session had ended.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>An offset beyond them was committed for group {group}.</source>
@@ -3219,6 +3231,57 @@
     </message>
   </context>
   <context>
+    <name>kafkalab/ui/model/picture/deliveries.py</name>
+    <message>
+      <source>{count} accepted</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} released</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} rejected</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} with an expired lock</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} acknowledged too late</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} at the delivery limit</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{count} copied to the dead-letter topic</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>rejected</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>given up at delivery {count}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>delivery {count} of {limit}</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>{seconds} s</source>
+      <translation>{seconds}초</translation>
+    </message>
+    <message>
+      <source>held by {client} for {time} more</source>
+      <translation type="unfinished" />
+    </message>
+  </context>
+  <context>
     <name>kafkalab/ui/model/picture/lanes.py</name>
     <message>
       <source>committed</source>
@@ -3231,6 +3294,23 @@
     <message>
       <source>already read</source>
       <translation>이미 읽음</translation>
+    </message>
+    <message>
+      <source>done</source>
+      <comment>a record of a share group</comment>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>available again</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>held by a member</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>given up</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>not replicated yet</source>
@@ -3345,6 +3425,10 @@
   <context>
     <name>kafkalab/ui/model/picture/scenes.py</name>
     <message>
+      <source>share group</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>Broker {id}</source>
       <translation>브로커 {id}</translation>
     </message>
@@ -3387,6 +3471,10 @@
     <message>
       <source>leader {leader} · in sync {ids}</source>
       <translation>리더 {leader} · 동기화됨 {ids}</translation>
+    </message>
+    <message>
+      <source>start offset {offset}</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>{group} reads next: {offset}</source>

@@ -151,6 +151,14 @@
       <translation>멤버 네 개가 파티션 세 개를 나누므로 하나는 유휴 상태입니다. 다른 멤버가 중지되면 바로, 강제 종료되면 10초 뒤에 이어받습니다.</translation>
     </message>
     <message>
+      <source>A queue</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Six members of a share group work on three partitions. The group's page shows which member holds which record. Crash a member, and the others get its records.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>A buffer at risk</source>
       <translation>유실될 수 있는 버퍼</translation>
     </message>
@@ -319,8 +327,8 @@
       <translation>정적 멤버가 됩니다. 세션이 만료되기 전에 재시작하면 파티션을 유지합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
-      <source>With classic a member assigns the partitions; with consumer the coordinator does (KIP-848).</source>
-      <translation>classic에서는 멤버가, consumer에서는 코디네이터가 파티션을 할당합니다(KIP-848).</translation>
+      <source>With classic a member assigns the partitions; with consumer the coordinator does (KIP-848). With share, members take single records as from a queue (KIP-932).</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>With cooperative-sticky, members keep their other partitions during a rebalance.</source>
@@ -357,6 +365,30 @@
     <message>
       <source>A member that does not poll for this long leaves its group.</source>
       <translation>이 시간 동안 poll을 호출하지 않은 멤버는 그룹에서 나갑니다.</translation>
+    </message>
+    <message>
+      <source>The work fails for each record whose key or value contains this text. May be empty.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Fails on</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>A released record is delivered again, up to the group's limit. A rejected one is not.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>After a failure</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Between two records, the program renews its locks if half of their time has passed.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Renew locks</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>The broker holds back its response until it has this many bytes.</source>
@@ -451,8 +483,8 @@
       <translation>처리</translation>
     </message>
     <message>
-      <source>Offsets</source>
-      <translation>오프셋</translation>
+      <source>Offsets and acknowledgements</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
