@@ -599,11 +599,11 @@
     </message>
     <message>
       <source>opens its share session</source>
-      <translation type="unfinished" />
+      <translation>공유 세션 열기</translation>
     </message>
     <message>
       <source>ends its share session</source>
-      <translation type="unfinished" />
+      <translation>공유 세션 끝내기</translation>
     </message>
     <message>
       <source>a producer id</source>
@@ -643,7 +643,7 @@
     </message>
     <message>
       <source>{partition} @ {offsets}, delivery {count}</source>
-      <translation type="unfinished" />
+      <translation>{partition} @ {offsets}, {count}번째 전달</translation>
     </message>
     <message numerus="yes">
       <source>{n} brokers</source>
@@ -4096,47 +4096,47 @@
     <name>kafkalab/engine/findings/diagnoses/share.py</name>
     <message>
       <source>Poison record</source>
-      <translation type="unfinished" />
+      <translation>포이즌 레코드</translation>
     </message>
     <message>
       <source>Reject a record that can never be processed, instead of releasing it. The group's errors.deadletterqueue.topic.name keeps such records for a later look.</source>
-      <translation type="unfinished" />
+      <translation>결코 처리할 수 없는 레코드는 반납하지 말고 거부하세요. 그룹의 errors.deadletterqueue.topic.name을 설정하면 그런 레코드를 나중에 살펴볼 수 있습니다.</translation>
     </message>
     <message>
       <source>Group {group} has given up offset {offset} of {partition} after {count} deliveries: {client} released it again.</source>
-      <translation type="unfinished" />
+      <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 포기했습니다. {client} 클라이언트가 또 반납했습니다.</translation>
     </message>
     <message>
       <source>Group {group} has given up offset {offset} of {partition} after {count} deliveries: {client} ended with it.</source>
-      <translation type="unfinished" />
+      <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 포기했습니다. {client} 클라이언트가 보유한 채 종료되었습니다.</translation>
     </message>
     <message>
       <source>The copy to {topic} has failed: {reason}</source>
-      <translation type="unfinished" />
+      <translation>{topic} 토픽으로 복사하지 못했습니다: {reason}</translation>
     </message>
     <message>
       <source>It is copied to {topic}.</source>
-      <translation type="unfinished" />
+      <translation>{topic} 토픽으로 복사됩니다.</translation>
     </message>
     <message>
       <source>No member will get it again.</source>
-      <translation type="unfinished" />
+      <translation>어느 멤버도 다시 받지 않습니다.</translation>
     </message>
     <message>
       <source>Locks expire during the work</source>
-      <translation type="unfinished" />
+      <translation>처리 중 잠금 만료</translation>
     </message>
     <message>
       <source>Lower max.poll.records, renew the locks while you work, or raise the group's share.record.lock.duration.ms.</source>
-      <translation type="unfinished" />
+      <translation>max.poll.records를 낮추거나, 처리하는 동안 잠금을 갱신하거나, 그룹의 share.record.lock.duration.ms를 높이세요.</translation>
     </message>
     <message>
       <source>{client} did not acknowledge {partition} @ {offsets} within the lock's {span}, so group {group} gives them up.</source>
-      <translation type="unfinished" />
+      <translation>{client} 클라이언트가 잠금 시간 {span} 안에 {partition} @ {offsets}에 확인 응답하지 않아 {group} 그룹이 이 레코드를 포기합니다.</translation>
     </message>
     <message>
       <source>{client} did not acknowledge {partition} @ {offsets} within the lock's {span}, so they are delivered again.</source>
-      <translation type="unfinished" />
+      <translation>{client} 클라이언트가 잠금 시간 {span} 안에 {partition} @ {offsets}에 확인 응답하지 않아 레코드가 다시 전달됩니다.</translation>
     </message>
   </context>
   <context>
@@ -5740,7 +5740,7 @@
     </message>
     <message>
       <source>no member of the share group had accepted them</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹의 어느 멤버도 수락하지 않음</translation>
     </message>
     <message>
       <source>No rebalance or reset was recorded between the two fetches.</source>

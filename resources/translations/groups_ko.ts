@@ -141,7 +141,7 @@
     </message>
     <message>
       <source>Records in flight</source>
-      <translation type="unfinished" />
+      <translation>처리 중인 레코드</translation>
     </message>
     <message>
       <source>Reset offsets…</source>
@@ -169,7 +169,7 @@
     </message>
     <message>
       <source>This is for consumer groups. kafka-share-groups.sh manages a share group.</source>
-      <translation type="unfinished" />
+      <translation>컨슈머 그룹을 위한 기능입니다. 공유 그룹은 kafka-share-groups.sh로 관리합니다.</translation>
     </message>
     <message>
       <source>The group has no members.</source>
@@ -260,7 +260,7 @@
     </message>
     <message>
       <source>share group</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹</translation>
     </message>
     <message>
       <source>consumer protocol, {assignor}</source>
@@ -287,11 +287,11 @@
     </message>
     <message>
       <source>Held by</source>
-      <translation type="unfinished" />
+      <translation>보유 멤버</translation>
     </message>
     <message>
       <source>Lock ends in</source>
-      <translation type="unfinished" />
+      <translation>남은 잠금 시간</translation>
     </message>
     <message>
       <source>{seconds} s</source>
@@ -299,25 +299,25 @@
     </message>
     <message>
       <source>Delivery count</source>
-      <translation type="unfinished" />
+      <translation>전달 횟수</translation>
     </message>
     <message>
       <source>Records in flight</source>
-      <translation type="unfinished" />
+      <translation>처리 중인 레코드</translation>
     </message>
     <message>
       <source>No record is in flight: the members have acknowledged all that they were given.</source>
-      <translation type="unfinished" />
+      <translation>처리 중인 레코드가 없습니다. 멤버들이 받은 레코드에 모두 확인 응답했습니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} later ranges are left out</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>뒤쪽 범위 {n}개 생략됨</numerusform>
       </translation>
     </message>
     <message>
       <source>Since the leaders began to serve this group: {counts}</source>
-      <translation type="unfinished" />
+      <translation>리더가 이 그룹을 맡은 뒤로: {counts}</translation>
     </message>
   </context>
   <context>

@@ -34,7 +34,7 @@
     </message>
     <message>
       <source>Streams and Connect</source>
-      <translation type="unfinished" />
+      <translation>Streams와 Connect</translation>
     </message>
     <message>
       <source>Mysteries</source>
@@ -79,15 +79,15 @@
     </message>
     <message>
       <source>Append lines to {file}</source>
-      <translation type="unfinished" />
+      <translation>{file}에 줄 덧붙이기</translation>
     </message>
     <message>
       <source>Append lines</source>
-      <translation type="unfinished" />
+      <translation>줄 덧붙이기</translation>
     </message>
     <message>
       <source>Each line has its number.</source>
-      <translation type="unfinished" />
+      <translation>각 줄에는 번호가 붙습니다.</translation>
     </message>
   </context>
   <context>

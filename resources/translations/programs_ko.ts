@@ -151,7 +151,7 @@
     <name>kafkalab/ui/features/programs/gauges.py</name>
     <message>
       <source>Records held</source>
-      <translation type="unfinished" />
+      <translation>보유한 레코드</translation>
     </message>
     <message>
       <source>Failed</source>
@@ -159,7 +159,7 @@
     </message>
     <message>
       <source>released, rejected, or not confirmed</source>
-      <translation type="unfinished" />
+      <translation>반납됨, 거부됨 또는 확정되지 않음</translation>
     </message>
     <message>
       <source>{used} of {limit}</source>
@@ -368,8 +368,8 @@
     </message>
     <message numerus="yes">
       <source>At its last report it held {n} records. The end of its connection has released them to the other members.</source>
-      <translation type="unfinished">
-        <numerusform />
+      <translation>
+        <numerusform>마지막 보고 때 레코드 {n}개를 보유하고 있었습니다. 연결이 끊기면서 다른 멤버에게 반납되었습니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">

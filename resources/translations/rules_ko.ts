@@ -17,7 +17,7 @@
     </message>
     <message>
       <source>Hold the next ShareFetch</source>
-      <translation type="unfinished" />
+      <translation>다음 ShareFetch 보류</translation>
     </message>
     <message>
       <source>Other rule…</source>

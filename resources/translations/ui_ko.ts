@@ -235,7 +235,7 @@
     </message>
     <message>
       <source>share group (KIP-932)</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹(KIP-932)</translation>
     </message>
     <message>
       <source>type</source>
@@ -2437,7 +2437,7 @@
     </message>
     <message>
       <source>share group</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹</translation>
     </message>
     <message>
       <source>lag {lag}</source>
@@ -2655,7 +2655,7 @@
     </message>
     <message>
       <source>Share group {group} had not accepted them: they were released, or their lock or session had ended.</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹 {group}에서 수락되지 않았습니다. 반납되었거나 잠금 또는 세션이 끝났습니다.</translation>
     </message>
     <message>
       <source>An offset beyond them was committed for group {group}.</source>
@@ -3234,43 +3234,43 @@
     <name>kafkalab/ui/model/picture/deliveries.py</name>
     <message>
       <source>{count} accepted</source>
-      <translation type="unfinished" />
+      <translation>수락 {count}개</translation>
     </message>
     <message>
       <source>{count} released</source>
-      <translation type="unfinished" />
+      <translation>반납 {count}개</translation>
     </message>
     <message>
       <source>{count} rejected</source>
-      <translation type="unfinished" />
+      <translation>거부 {count}개</translation>
     </message>
     <message>
       <source>{count} with an expired lock</source>
-      <translation type="unfinished" />
+      <translation>잠금 만료 {count}개</translation>
     </message>
     <message>
       <source>{count} acknowledged too late</source>
-      <translation type="unfinished" />
+      <translation>늦은 확인 응답 {count}개</translation>
     </message>
     <message>
       <source>{count} at the delivery limit</source>
-      <translation type="unfinished" />
+      <translation>전달 한도 도달 {count}개</translation>
     </message>
     <message>
       <source>{count} copied to the dead-letter topic</source>
-      <translation type="unfinished" />
+      <translation>데드 레터 토픽으로 복사 {count}개</translation>
     </message>
     <message>
       <source>rejected</source>
-      <translation type="unfinished" />
+      <translation>거부됨</translation>
     </message>
     <message>
       <source>given up at delivery {count}</source>
-      <translation type="unfinished" />
+      <translation>{count}번째 전달에서 포기됨</translation>
     </message>
     <message>
       <source>delivery {count} of {limit}</source>
-      <translation type="unfinished" />
+      <translation>{limit}번 중 {count}번째 전달</translation>
     </message>
     <message>
       <source>{seconds} s</source>
@@ -3278,7 +3278,7 @@
     </message>
     <message>
       <source>held by {client} for {time} more</source>
-      <translation type="unfinished" />
+      <translation>{client} 보유 중, {time} 남음</translation>
     </message>
   </context>
   <context>
@@ -3298,19 +3298,19 @@
     <message>
       <source>done</source>
       <comment>a record of a share group</comment>
-      <translation type="unfinished" />
+      <translation>완료</translation>
     </message>
     <message>
       <source>available again</source>
-      <translation type="unfinished" />
+      <translation>다시 전달 가능</translation>
     </message>
     <message>
       <source>held by a member</source>
-      <translation type="unfinished" />
+      <translation>멤버가 보유 중</translation>
     </message>
     <message>
       <source>given up</source>
-      <translation type="unfinished" />
+      <translation>포기됨</translation>
     </message>
     <message>
       <source>not replicated yet</source>
@@ -3426,7 +3426,7 @@
     <name>kafkalab/ui/model/picture/scenes.py</name>
     <message>
       <source>share group</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹</translation>
     </message>
     <message>
       <source>Broker {id}</source>
@@ -3474,7 +3474,7 @@
     </message>
     <message>
       <source>start offset {offset}</source>
-      <translation type="unfinished" />
+      <translation>시작 오프셋 {offset}</translation>
     </message>
     <message>
       <source>{group} reads next: {offset}</source>

@@ -152,11 +152,11 @@
     </message>
     <message>
       <source>A queue</source>
-      <translation type="unfinished" />
+      <translation>큐</translation>
     </message>
     <message>
       <source>Six members of a share group work on three partitions. The group's page shows which member holds which record. Crash a member, and the others get its records.</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹의 여섯 멤버가 파티션 세 개를 처리합니다. 그룹 페이지에서 어느 멤버가 어느 레코드를 보유하는지 볼 수 있습니다. 멤버 하나를 비정상 종료하면 다른 멤버가 그 레코드를 받습니다.</translation>
     </message>
     <message>
       <source>A buffer at risk</source>
@@ -328,7 +328,7 @@
     </message>
     <message>
       <source>With classic a member assigns the partitions; with consumer the coordinator does (KIP-848). With share, members take single records as from a queue (KIP-932).</source>
-      <translation type="unfinished" />
+      <translation>classic에서는 멤버가, consumer에서는 코디네이터가 파티션을 할당합니다(KIP-848). share에서는 멤버들이 큐에서처럼 레코드를 하나씩 가져갑니다(KIP-932).</translation>
     </message>
     <message>
       <source>With cooperative-sticky, members keep their other partitions during a rebalance.</source>
@@ -368,27 +368,27 @@
     </message>
     <message>
       <source>The work fails for each record whose key or value contains this text. May be empty.</source>
-      <translation type="unfinished" />
+      <translation>키나 값에 이 텍스트가 들어 있는 레코드는 처리에 실패합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
       <source>Fails on</source>
-      <translation type="unfinished" />
+      <translation>실패 조건</translation>
     </message>
     <message>
       <source>A released record is delivered again, up to the group's limit. A rejected one is not.</source>
-      <translation type="unfinished" />
+      <translation>반납된 레코드는 그룹의 한도까지 다시 전달됩니다. 거부된 레코드는 다시 전달되지 않습니다.</translation>
     </message>
     <message>
       <source>After a failure</source>
-      <translation type="unfinished" />
+      <translation>실패한 뒤</translation>
     </message>
     <message>
       <source>Between two records, the program renews its locks if half of their time has passed.</source>
-      <translation type="unfinished" />
+      <translation>잠금 시간의 절반이 지났으면 레코드 사이에서 잠금을 갱신합니다.</translation>
     </message>
     <message>
       <source>Renew locks</source>
-      <translation type="unfinished" />
+      <translation>잠금 갱신</translation>
     </message>
     <message>
       <source>The broker holds back its response until it has this many bytes.</source>
@@ -484,7 +484,7 @@
     </message>
     <message>
       <source>Offsets and acknowledgements</source>
-      <translation type="unfinished" />
+      <translation>오프셋과 확인 응답</translation>
     </message>
   </context>
   <context>
