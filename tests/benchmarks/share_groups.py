@@ -26,7 +26,7 @@ from tests.support.clients.share_member import configure_group
 
 TOPIC: Final = "jobs"
 PARTITIONS: Final = 4
-RECORDS: Final = 600_000
+RECORDS: Final = 400_000
 RECORD_BYTES: Final = 100
 WARM_UP_RUNS: Final = 3
 """The JVMs compile meanwhile."""
