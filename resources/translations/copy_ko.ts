@@ -138,7 +138,7 @@
     </message>
     <message>
       <source>{side}: it has no authorizer, so no ACL is copied.</source>
-      <translation>{side}: 인가자가 없으므로 ACL을 복사하지 않습니다.</translation>
+      <translation>{side}: 권한 검사기가 없으므로 ACL을 복사하지 않습니다.</translation>
     </message>
   </context>
   <context>
