@@ -10,7 +10,7 @@ WORKERS ?= 6
 # Otherwise each process of a cluster compiles the whole program again, which takes it some seconds.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: help setup setup-dev setup-installers run serve test quick oracle simulate check format bench installers thorough try-windows try-linux everything clean
+.PHONY: help setup setup-dev setup-installers run serve test quick oracle oracle-previous simulate check format bench installers thorough try-windows try-linux everything clean
 
 help:
 	@echo "make run      the window over a running cluster (ARGS='serve --port 9092' for the cluster alone)"
@@ -18,9 +18,10 @@ help:
 	@echo "make quick    the unit tests of the engine's cores and of the window's model, in a minute"
 	@echo "make thorough  the same tests with more seeds, and the slowest variants"
 	@echo "make oracle   tests with Apache Kafka's own brokers, tools and clients, where a JDK and Maven are"
+	@echo "make oracle-previous  the tests with nodes and clients of Apache Kafka 4.3"
 	@echo "make simulate  some thousands of failovers from seeds, on virtual time"
 	@echo "make check    ruff, mypy --strict, import-linter"
-	@echo "make everything  check, test, thorough, simulate, oracle and try-windows, one after another: before a release"
+	@echo "make everything  check, test, thorough, simulate, oracle, oracle-previous and try-windows, one after another: before a release"
 	@echo "make format   ruff, mending what it can"
 	@echo "make bench    the benchmark table; beside Apache Kafka where a JDK and Maven are"
 	@echo "make installers  the programs for Windows, macOS and Linux into dist/ (ARGS='linux' for one of them)"
@@ -55,6 +56,11 @@ quick: $(STAMPS)/dev
 oracle: $(STAMPS)/dev
 	$(BIN)/python -m pytest -q -m oracle -n 2 --dist worksteal $(ARGS)
 
+# The release before the one that KafkaLab follows: its nodes among ours, and its clients. Its tools and messages differ.
+oracle-previous: $(STAMPS)/dev
+	KAFKA_VERSION=4.3.1 $(BIN)/python -m pytest -q -m oracle -n 2 --dist worksteal tests/conformance/clients \
+		$(patsubst %,tests/conformance/interop/test_%.py,brokers groups moves quorum voters share_coordinator)
+
 # Two hours of the cluster's own time.
 simulate: $(STAMPS)/packages
 	$(BIN)/kafkalab simulate --seeds 24 --minutes 5 $(ARGS)
@@ -85,7 +91,7 @@ try-linux: $(STAMPS)/installers
 
 # One after another also with -j: each takes all processors.
 everything:
-	for target in check test thorough simulate oracle try-windows; do $(MAKE) $$target || exit; done
+	for target in check test thorough simulate oracle oracle-previous try-windows; do $(MAKE) $$target || exit; done
 
 $(STAMPS)/venv:
 	sh packaging/linux/make-venv.sh "$(VENV)"

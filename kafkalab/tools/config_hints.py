@@ -29,7 +29,7 @@ _UNITS: Final = {
 
 
 def config_hint(kind: Resource, settings: Mapping[str, str]) -> str | None:
-    """What looks wrong about these settings for a resource, by the definitions of Kafka 4.3."""
+    """What looks wrong about these settings for a resource, by the definitions of Kafka 4.4."""
     hints = (_name_hint(kind, name, value) or _value_hint(kind, name, value) for name, value in settings.items())
     return " ".join(filter(None, hints)) or None
 

@@ -202,7 +202,7 @@ def _remove(call: ToolCall) -> None:
             raise ToolError(f"Failed to remove KRaft voter {node_id}: {e.message}. {by_hand}") from e
         raise
     done = "DRY RUN of removing" if call.has("dry-run") else "Removed"
-    call.print(f"{done}  KRaft controller {node_id} with directory id {data['directory_id']}", data)
+    call.print(f"{done} KRaft controller {node_id} with directory id {data['directory_id']}", data)
     if call.has("unregister"):
         try:
             if not call.has("dry-run"):

@@ -45,6 +45,11 @@ class _ShareGroups(NewerGroupTool):
     describing_api = ApiKey.SHARE_GROUP_DESCRIBE
     not_own = "is not a share group"
 
+    def obstacle_to_deletion(self, group: str) -> ToolError | None:
+        obstacle = super().obstacle_to_deletion(group)
+        # Unlike the tool for streams groups, Kafka's reports another type of group as not found.
+        return obstacle if obstacle is None or obstacle.error else refusal(Errors.GROUP_ID_NOT_FOUND, obstacle.message, hint=obstacle.hint)
+
     def _offsets(self, group: str) -> dict[TopicPartition, Any]:
         response = self.ask(
             group, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": group, "topics": None}]}, lambda one: one.groups

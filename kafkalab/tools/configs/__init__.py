@@ -53,9 +53,9 @@ def _changes_credentials(entities: Entities, changes: Changes) -> bool:
         "clients": ("quota", quotas.CLIENT_QUOTAS),
         "users": ("quota and SCRAM credential", (*quotas.CLIENT_QUOTAS, *credentials.MECHANISMS)),
     }[kind]
-    for verb, keys, collection in (("added", changes.added, "Set"), ("deleted", changes.deleted, "ArrayBuffer")):
+    for verb, keys in (("added", changes.added), ("deleted", changes.deleted)):
         if unknown := [key for key in keys if key not in known]:
-            names = ",".join(unknown) if kind == "ips" else f"{collection}({', '.join(unknown)})"
+            names = (", " if kind == "ips" else ",").join(unknown)
             message = f"Only {words} configs can be {verb} for '{kind}' using --bootstrap-server. Unexpected config names: {names}"
             raise ToolError(message, hint=did_you_mean(unknown[0], known) or f"The names for {kind}: {', '.join(known)}.")
     is_credential = [key in credentials.MECHANISMS for key in (*changes.added, *changes.deleted)]

@@ -10,7 +10,7 @@ from kafkalab.tools.frame import java
 from kafkalab.tools.frame.call import ToolCall, load_properties
 from kafkalab.tools.frame.errors import ToolError, did_you_mean
 
-TYPES: Final = ("topics", "clients", "users", "brokers", "ips", "client-metrics", "groups", "broker-loggers")
+TYPES: Final = ("broker-loggers", "topics", "clients", "users", "brokers", "ips", "client-metrics", "groups")
 NAME_OPTIONS: Final = {kind if kind == "client-metrics" else kind[:-1]: kind for kind in TYPES}
 DEFAULT_OPTIONS: Final = {f"{kind[:-1]}-defaults": kind for kind in ("clients", "users", "brokers", "ips")}
 _OUTSIDE_BRACKETS: Final = r"(?=[^\]]*(?:\[|$))"
@@ -93,7 +93,7 @@ def read_changes(call: ToolCall) -> Changes:
         pair = re.split(f"={_OUTSIDE_BRACKETS}", setting)
         if len(pair) != 2:
             raise ToolError(
-                'requirement failed: Invalid entity config: all configs to be added must be in the format "key=val" or  "key=[val1,val2]" '
+                'Invalid entity config: all configs to be added must be in the format "key=val" or  "key=[val1,val2]" '
                 "to group values which contain commas.",
                 hint="A value with a comma or = needs brackets: 'cleanup.policy=[compact,delete]'.",
             )

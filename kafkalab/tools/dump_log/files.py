@@ -1,7 +1,7 @@
 """Prints the content of Kafka's files, for ``kafka-dump-log.sh`` and ``kafkalab dump-log``.
 
 For segments, indexes, producer snapshots and metadata snapshots the output is the same as that of ``kafka-dump-log`` in
-Kafka 4.3, so that scripts work with both. In addition, this command reads checkpoints, ``meta.properties``,
+Kafka 4.4, so that scripts work with both. In addition, this command reads checkpoints, ``meta.properties``,
 ``partition.metadata``, ``quorum-state`` and whole directories, and exits with status 1 when a file is damaged.
 """
 

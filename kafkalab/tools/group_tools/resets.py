@@ -112,7 +112,7 @@ class RequestedReset:
             raise ToolError(f"{self._call.text('from-file')}: {e}") from e
         if not offsets:
             hint = "For several groups each line is group,topic,partition,offset." if needs_group else None
-            self._tool.fail(f"No reset plan for group {group} found", hint)
+            self._tool.fail(f"No reset plan for group {group} found.", hint)
         if self._call.has("topic", "input-topic"):
             self._call.hint("With --from-file the file alone says which partitions are reset.")
         return offsets

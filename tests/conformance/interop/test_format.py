@@ -10,6 +10,8 @@ import pytest
 from typer.testing import CliRunner
 
 from kafkalab.cli import commands
+from kafkalab.engine.log.disk.storage import FileStorage
+from kafkalab.engine.metadata.bootstrap import read_bootstrap_file
 from tests.support.apache import apache_kafka
 from tests.support.apache.apache_kafka import CLUSTER_ID, free_port
 from tests.support.apache.apache_nodes import ApacheNode, ApacheProcess
@@ -115,7 +117,11 @@ def test_formats_alike(tools: Tools, tmp_path: Path, quorum: str, arguments: tup
     theirs, ours = at_both(tools, tmp_path, quorum, *arguments)
     assert ours == theirs
     assert ours[0] == 0
-    assert files_of(tools, tmp_path / "ours") == files_of(tools, tmp_path / "theirs")
+    if "-r" in arguments:
+        # For an earlier release, ours writes the files which that release reads.
+        assert read_bootstrap_file(FileStorage(), tmp_path / "ours/a") == read_bootstrap_file(FileStorage(), tmp_path / "theirs/a")
+    else:
+        assert files_of(tools, tmp_path / "ours") == files_of(tools, tmp_path / "theirs")
     # Once more: refused, or passed over when asked to.
     theirs, ours = at_both(tools, tmp_path, quorum, *arguments)
     assert ours == theirs
@@ -128,14 +134,15 @@ def test_refuses_alike(tools: Tools, tmp_path: Path, quorum: str, arguments: tup
     assert ours[0] == 1
 
 
-def test_their_controller_starts_on_our_directory(tools: Tools, tmp_path: Path) -> None:
+@pytest.mark.parametrize("release", ["4.2-IV1", "4.4-IV1"])
+def test_their_controller_starts_on_our_directory(tools: Tools, tmp_path: Path, release: str) -> None:
     address = "127.0.0.1", free_port()
     asked = f"controller.quorum.bootstrap.servers={address[0]}:{address[1]}"
     node = ApacheNode(7, "controller", {}, {"controller.quorum.bootstrap.servers": f"{address[0]}:{address[1]}"}, address[1])
     process = ApacheProcess(tmp_path, CLUSTER_ID, [node])
     file = settings(tmp_path / "ours", asked, address[1])
     file.write_text(file.read_text() + f"log.dirs={process.log_dir(7)}\n")
-    flags = ["--standalone", "-r", "4.2", "-S", "SCRAM-SHA-256=[name=alice,password=secret,iterations=4096]"]
+    flags = ["--standalone", "-r", release, "-S", "SCRAM-SHA-256=[name=alice,password=secret,iterations=4096]"]
     result = CliRunner().invoke(commands, ["format", "-t", CLUSTER_ID, "-c", str(file), *flags])
     assert result.exit_code == 0, result.output
     with process:
@@ -148,6 +155,6 @@ def test_their_controller_starts_on_our_directory(tools: Tools, tmp_path: Path) 
 
         assert '"id": 7, "directoryId"' in wait_for(led, "their controller leads the quorum that we formatted")
         features = tools.succeed("features", *words, "describe")
-        assert re.search(r"metadata.version.*FinalizedVersionLevel: 4.2-IV1", features), features
+        assert re.search(rf"metadata.version.*FinalizedVersionLevel: {release}", features), features
         assert re.search(r"kraft.version.*FinalizedVersionLevel: 1", features), features
         assert not process.errors()

@@ -169,14 +169,18 @@ list-endpoints $B
 list-endpoints $C
 list-endpoints $C --include-fenced-brokers
 unregister $B -i 99
+unregister-controller $B -i 99
+unregister-controller $C -i 99
+api-versions $B
+api-versions $C
 """
 FEATURES = """
 $B describe
 $C describe
 $B describe --node-id 1
 $B describe --node-id -1
-$B upgrade --release-version 4.3 --dry-run
-$B upgrade --metadata 4.3 --dry
+$B upgrade --release-version 4.4 --dry-run
+$B upgrade --metadata 4.4 --dry
 $B upgrade --feature group.version=9 --feature transaction.version=2
 $B upgrade --feature group.version=0
 $B upgrade --feature group.version

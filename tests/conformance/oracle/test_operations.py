@@ -105,7 +105,9 @@ HARMLESS = {
     "reassign-partitions": "--list | --execute | --generate | --list --verify | --list --throttle 1",
     "metadata-quorum": """
         describe | describe --status --replication | describe --status --human-readable | add-controller | remove-controller -i 1
-        remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA --dry-run | remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA""",
+        remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA --dry-run | remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA
+        remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA --dry-run --unregister
+        remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABBA --unregister""",
     "transactions": """
         describe | find-hanging | find-hanging --broker-id 1 --partition 0 | abort --topic orders --partition 0
         abort --topic orders --partition 0 --producer-id 1 | abort --topic orders --partition 0 --start-offset 3""",

@@ -20,6 +20,7 @@ from tests.support.waiting import WAIT_S
 
 SERIALIZATION = "org.apache.kafka.common.serialization"
 FORMATTERS = "--formatter org.apache.kafka.tools.consumer"
+FROM_START = "--offset-reset-strategy earliest --acknowledgement-mode sync"
 FIRST = "--partition 0 --from-beginning --max-messages"
 ALL_COLUMNS = " ".join(
     f"--property print.{name}=true" for name in ("timestamp", "partition", "offset", "delivery", "epoch", "headers", "key")
@@ -132,6 +133,9 @@ PRODUCE = "producer-perf-test --topic load --num-records 20 --throughput -1"
         f"{PRODUCE} --bootstrap-server $B",
         f"{PRODUCE} --record-size 0 --bootstrap-server $B",
         f"{PRODUCE} --record-size 1",
+        f"{PRODUCE} --record-size 1 --bootstrap-server $B --key-distribution range --record-key-range 3 --reporting-interval 100000",
+        f"{PRODUCE} --record-size 1 --bootstrap-server $B --key-distribution random",
+        f"{PRODUCE} --record-size 1 --bootstrap-server $B --record-key-range 3",
         f"{PRODUCE} --record-size 1 --bootstrap-server $B --warmup-records 20",
         "consumer-perf-test --bootstrap-server $B --topic texts --messages 3 --timeout 60000",
         "consumer-perf-test --bootstrap-server $B --include tex.s --num-records 3 --timeout 60000 --hide-header --date-format MMM_yy_XXX",
@@ -153,6 +157,8 @@ def test_measuring_tools(kafka: Tools, lab: Lab, tmp_path: Path, line: str) -> N
     [
         "verifiable-producer --topic verified-@@ --max-messages 3 --repeating-keys 2 --value-prefix 7",
         "verifiable-consumer --topic texts --group-id verified-@@ --max-messages 3 --verbose",
+        # Without renew, whose events Kafka's tool orders by chance.
+        f"verifiable-share-consumer --topic plain --group-id shared-@@ --max-messages 3 --verbose {FROM_START} --ack-pattern accept,reject",
     ],
 )
 def test_verifiable_tools(lab: Lab, line: str) -> None:
@@ -160,12 +166,31 @@ def test_verifiable_tools(lab: Lab, line: str) -> None:
     line += f" --bootstrap-server {lab.bootstrap_servers}"
     if "producer" in line:
         lab.create_topic("verified-a"), lab.create_topic("verified-b")
+    elif "share" in line:
+        # Without a transaction marker, which Kafka's tool would count as an acknowledged record.
+        run_tool("console-producer", "--bootstrap-server", lab.bootstrap_servers, "--topic", "plain", stdin="a\nb\nc\n")
 
     def events(said: Said) -> list[object]:
         lines = said.out.replace("verified-b", "verified-a").splitlines()
         return [said.code, *({**json.loads(one), "timestamp": 0, "avg_throughput": 0} for one in lines)]
 
     assert events(run_tool(*line.replace("@@", "b").split())) == events(run_alone(*line.replace("@@", "a").split()))
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        f"console-share-consumer --group @@ --max-messages 3 --timeout-ms 60000 {ALL_COLUMNS}",
+        "console-share-consumer --reject --release",
+        "console-share-consumer --group a --consumer-property group.id=b",
+        "share-consumer-perf-test --group perf@@ --messages 3 --timeout 60000 --show-consumer-stats",
+    ],
+)
+def test_share_tools(kafka: Tools, lab: Lab, line: str) -> None:
+    for group in ("AaAa", "BBBB", "perfAaAa", "perfBBBB"):
+        setting = ("--add-config", "share.auto.offset.reset=earliest")
+        assert run_tool("configs", "--bootstrap-server", lab.bootstrap_servers, "--alter", "--group", group, *setting).code == 0
+    compare(kafka, *f"{line} --topic texts --bootstrap-server {lab.bootstrap_servers}".split(" ", 1), mask=rf"{MEASURED}|(?m:\d+$)")
 
 
 def test_storage(kafka: Tools, tmp_path: Path) -> None:

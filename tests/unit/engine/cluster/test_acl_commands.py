@@ -37,6 +37,12 @@ def test_an_acl_applies_when_the_command_returns_and_after_a_restart(tmp_path: P
             lab.add_acl("User:*", "Consume", "Topic", "pay")
         lab.remove_acl("User:*", "All", "Topic", "pay", prefixed=True, deny=True)
         assert error_for(lab, "payments") == Errors.UNKNOWN_TOPIC_OR_PARTITION
+        lab.add_acl("User:*", "All", "Topic", "payments", host="127.0.0.0/8")
+        assert error_for(lab, "payments") == Errors.UNKNOWN_TOPIC_OR_PARTITION
+        lab.add_acl("User:*", "All", "Topic", "payments", host="127.0.0.0/24", deny=True)
+        assert error_for(lab, "payments") == Errors.TOPIC_AUTHORIZATION_FAILED
+        with pytest.raises(HostError, match="a range such as"):
+            lab.add_acl("User:*", "All", "Topic", "payments", host="127.0.0.0/33")
 
 
 def test_a_controller_without_its_quorum_does_not_take_missing_acls_for_permission(tmp_path: Path) -> None:

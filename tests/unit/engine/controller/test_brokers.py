@@ -383,3 +383,19 @@ def test_a_topics_rules_are_computed_once_for_all_its_partitions(monkeypatch: py
     assert {lab.partition("orders", index).leader for index in range(20)} == {2}
     monkeypatch.undo()
     lab.check_invariants()
+
+
+def test_a_removed_controller_does_not_prevent_the_upgrade_that_lets_it_be_unregistered() -> None:
+    lab = ControllerHarness()
+    features = [{"name": "metadata.version", "min_supported_version": 7, "max_supported_version": 30}]
+    body = {"controller_id": 2, "incarnation_id": uuid.UUID(int=5), "listeners": [], "features": features}
+    assert lab.ask(ApiKey.CONTROLLER_REGISTRATION, 0, body).error_code == Errors.NONE
+
+    def unregister(node_id: int) -> int:
+        return int(lab.ask(ApiKey.UNREGISTER_CONTROLLER, 0, {"controller_id": node_id}).error_code)
+
+    assert unregister(2) == Errors.UNSUPPORTED_VERSION
+    upgrade = {"feature": "metadata.version", "max_version_level": 33, "upgrade_type": 1}
+    assert lab.ask(ApiKey.UPDATE_FEATURES, 2, {"feature_updates": [upgrade]}).error_code == Errors.NONE
+    assert [unregister(one) for one in (1, 2, 2)] == [Errors.INVALID_REQUEST, Errors.NONE, Errors.CONTROLLER_ID_NOT_REGISTERED]
+    assert not lab.image.controllers

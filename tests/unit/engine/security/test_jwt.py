@@ -56,6 +56,12 @@ def test_a_refusal_names_what_is_wrong(claims: dict[str, Any], words: str) -> No
         validate(signed_token(**GOOD | claims))
 
 
+def test_any_audience_passes_when_that_is_allowed_and_none_is_expected() -> None:
+    config = BrokerConfig({"sasl.oauthbearer.allow.unverified.audience": "true"})
+    tokens = SignedTokens(config, CLOCK, lambda: read_key_set(key_set(PROVIDER_KEY)), lambda: None)
+    assert tokens.validate(signed_token(**GOOD, aud="another"))[0] == "alice"
+
+
 def test_only_signatures_by_public_keys_count() -> None:
     shared = jwt.encode({"alg": "HS256"}, {**GOOD, "sub": "alice", "aud": "kafka"}, jwk.OctKey.generate_key(256))
     stripped = signed_token(**GOOD).rpartition(".")[0] + "."

@@ -37,7 +37,9 @@ from kafkalab.engine.protocol.offsets_topic import (
     ConsumerGroupMetadataKey,
     ConsumerGroupPartitionMetadataKey,
     ConsumerGroupRegularExpressionKey,
+    ConsumerGroupTargetAssignmentMetadataKey,
     GroupMetadata,
+    TargetAssignmentMetadata,
 )
 
 if TYPE_CHECKING:
@@ -250,6 +252,10 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
             self._delete_regex(change, regex)
         if not self.downgrade_if_possible(change, cause):
             self.update_epoch(change, needs_assignment=True)
+            if group.is_empty:
+                # So the next member does not wait for the assignment interval.
+                metadata = TargetAssignmentMetadata(assignment_epoch=group.epoch, assignment_timestamp=0)
+                change.put(ConsumerGroupTargetAssignmentMetadataKey(group.group_id), metadata)
 
     def downgrade_if_possible(self, change: Change[ConsumerGroup], cause: str) -> bool:
         """If only members with the classic protocol are left, the group goes on as a classic one, with a rebalance."""

@@ -1,0 +1,34 @@
+"""The window offers to raise the feature levels of an earlier version's folder."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from kafkalab import Lab
+from kafkalab.ui.shell.stage import CLUSTER
+from tests.support.archives import unpack
+from tests.support.window.live_window import open_window
+from tests.ui.features.administration.test_typed_questions import question
+from tests.unit.engine.cluster.test_folder_formats import FOLDERS, SETTINGS
+
+pytestmark = [pytest.mark.qt_log_ignore("This plugin does not support"), pytest.mark.expects_warnings]
+
+
+def test_the_offer_says_what_it_brings_and_goes_after_the_upgrade(qapp: QApplication, tmp_path: Path) -> None:
+    unpack(FOLDERS[0], tmp_path)
+    (folder,) = tmp_path.iterdir()
+    with Lab(brokers=2, controllers=1, data_dir=folder, config=SETTINGS) as lab, open_window(lab, tmp_path) as live:
+        live.context.show_page(CLUSTER, "settings")
+        tab: Any = live.context.content(CLUSTER, "settings")
+        live.wait(tab.offer.isVisible)
+        live.trigger("cluster.upgrade")
+        dialog = question(live)
+        assert "metadata.version 4.3-IV0 → 4.4-IV2" in dialog.effect.text() and "dead-letter queues" in dialog.effect.text()
+        assert "cannot be undone" in dialog.note.text()
+        dialog.submit()
+        live.wait(tab.offer.isHidden)
+        assert lab.upgrade() == {}
