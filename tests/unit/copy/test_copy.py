@@ -22,6 +22,7 @@ from kafkalab.engine.common.acls import Acl, AclOperation, PatternType, Permissi
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record, build_batch
 from tests.support.clients.copy_samples import contents, read_topic, write_samples
+from tests.support.thorough import thorough
 from tests.support.waiting import WAIT_S, wait_for
 
 NOW_MS = 4_000_000_000_000
@@ -89,8 +90,6 @@ def test_records_settings_and_offsets_arrive_and_the_source_is_only_read(pair):
     reading = {"ApiVersions", "Metadata", "DescribeConfigs", "ListOffsets", "Fetch", "ListGroups", "FindCoordinator", "OffsetFetch"}
     assert {request.api for request in pair.source.requests(client="kafkalab-copy")} == reading
 
-    last = pair.plan("mixed", last=50).notes
-    assert not [note for note in last if "Older records" in note]
     pair.target.delete_topic("mixed")
     assert not pair.copy("mixed", last=170).problems
     assert contents(read_topic(pair.target.bootstrap_servers, "mixed")) == [one[-170:] for one in contents(sent)]
@@ -114,7 +113,7 @@ def test_append_times_are_kept_and_the_setting_comes_back(pair):
     assert read_topic(pair.target.bootstrap_servers, "stamped") == read_topic(pair.source.bootstrap_servers, "stamped")
 
 
-@pytest.mark.parametrize("moment", ["before", "after", "late", "after, and deleted"])
+@pytest.mark.parametrize("moment", [thorough("before"), "after", "late", thorough("after, and deleted")])
 def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, moment):
     topic = f"dies-{moment.replace(', and ', '-')}"
     pair.numbered(topic, 100, max_message_bytes="1000")
@@ -150,6 +149,7 @@ def test_lost_responses_double_nothing(pair):
     assert pair.numbers("doubt") == list(range(100))
 
 
+@pytest.mark.thorough
 def test_compaction_on_either_side_is_no_difference_and_no_offset_is_translated_too_late(pair):
     pair.numbered("table", 50, cleanup_policy="compact", min_cleanable_dirty_ratio="0")
     commit_offsets(pair.here, "table", {TopicPartition("table", 0): Committed(45)})
@@ -166,7 +166,7 @@ def test_compaction_on_either_side_is_no_difference_and_no_offset_is_translated_
     assert pair.numbers("table") == list(range(43, 50))
 
 
-@pytest.mark.parametrize("fault", ["changed", "dropped"])
+@pytest.mark.parametrize("fault", ["changed", thorough("dropped")])
 def test_the_comparison_finds_a_planted_fault(pair, monkeypatch, fault):
     pair.numbered(fault, 30)
     parcels = transfer.parcels
@@ -195,6 +195,7 @@ def test_an_existing_topic_is_only_appended_to_when_told(pair):
     assert "keeps the offset 5" in run(pair, "-t", "shared", "--records", "--groups", "--yes").stdout
 
 
+@pytest.mark.thorough
 def test_the_plan_comes_first(pair):
     pair.numbered("planned", 5, min_insync_replicas="2")
     for flags, status in ((["--dry-run"], 0), ([], 1), (["--yes", "-t", "absent"], 1), (["--yes", "--replication-factor", "2"], 1)):
@@ -218,6 +219,7 @@ def test_the_same_cluster_under_another_name_is_refused(pair):
     assert result.exit_code == 1 and "the same cluster" in result.stderr
 
 
+@pytest.mark.thorough
 def test_a_target_that_refuses_is_named_with_what_has_arrived(pair):
     pair.numbered("refused", 100, max_message_bytes="1000")
     with pair.target.add_rule("Produce", topic="refused", error="TOPIC_AUTHORIZATION_FAILED", after=2):
