@@ -526,7 +526,7 @@
     </message>
     <message>
       <source>Unless it returns, the others take over after scheduled.rebalance.max.delay.ms (KafkaLab: 10 s, Kafka: 5 min).</source>
-      <translation type="unfinished" />
+      <translation>돌아오지 않으면 scheduled.rebalance.max.delay.ms(KafkaLab: 10초, Kafka: 5분)가 지난 뒤 다른 워커가 넘겨받습니다.</translation>
     </message>
     <message>
       <source>A worker of {name} has left the group.</source>

@@ -2033,7 +2033,7 @@
     </message>
     <message>
       <source>The connector {name} was not saved: {reason}</source>
-      <translation type="unfinished" />
+      <translation>커넥터 {name}을(를) 저장하지 못했습니다: {reason}</translation>
     </message>
     <message>
       <source>The cluster was closed.</source>

@@ -24,11 +24,11 @@
     </message>
     <message>
       <source>If an installer has changed PATH or JAVA_HOME, start KafkaLab again.</source>
-      <translation type="unfinished" />
+      <translation>설치 프로그램이 PATH나 JAVA_HOME을 바꿨다면 KafkaLab을 다시 시작하세요.</translation>
     </message>
     <message>
       <source>Java is needed</source>
-      <translation type="unfinished" />
+      <translation>Java가 필요합니다</translation>
     </message>
     <message>
       <source>Look again</source>
@@ -36,7 +36,7 @@
     </message>
     <message>
       <source>Get Java at adoptium.net</source>
-      <translation type="unfinished" />
+      <translation>adoptium.net에서 Java 받기</translation>
     </message>
     <message>
       <source>They are fetched once from {server}, checked against known checksums, and kept in {folder}.</source>
