@@ -55,8 +55,9 @@ class Connector:
 
     @property
     def is_sink(self) -> bool:
-        """The internal topics do not say it. Every sink has ``topics`` or ``topics.regex``, but so have a few sources."""
-        return "Source" not in self.plugin and bool(self.settings.get("topics") or self.settings.get("topics.regex"))
+        """The internal topics do not say it. Every sink has ``topics`` or ``topics.regex``, but so have MirrorMaker's sources."""
+        is_source = "Source" in self.plugin or self.plugin.rpartition(".")[2].startswith("Mirror")
+        return not is_source and bool(self.settings.get("topics") or self.settings.get("topics.regex"))
 
     @property
     def failures(self) -> list[tuple[int, RunStatus]]:

@@ -8,6 +8,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -87,15 +88,20 @@ def _candidates() -> Iterator[str]:
 
 def _version_of(path: str) -> int | None:
     try:
-        said = subprocess.run(
-            [path, "-version"],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            timeout=VERSION_TIMEOUT_S,
-            creationflags=getattr(subprocess, "CREATE_NO_WINDOW", 0),
-        )
+        # With a pipe, Windows would wait beyond the time-out for any process that has inherited it.
+        with tempfile.TemporaryFile() as output:
+            status = subprocess.call(
+                [path, "-version"],
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                timeout=VERSION_TIMEOUT_S,
+                creationflags=getattr(subprocess, "CREATE_NO_WINDOW", 0),
+            )
+            output.seek(0)
+            said = output.read()
     except (OSError, subprocess.TimeoutExpired):
         return None
     # Java 8 calls itself 1.8. macOS has a java that only says that none is installed.
-    match = re.search(rb'version "(?:1\.)?(\d+)', said.stderr + said.stdout)
-    return int(match[1]) if match and not said.returncode else None
+    match = re.search(rb'version "(?:1\.)?(\d+)', said)
+    return int(match[1]) if match and not status else None
