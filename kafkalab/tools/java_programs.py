@@ -70,7 +70,7 @@ def run_java(call: ToolCall, kind: JavaKind, main_class: str, words_in: Callable
         provide_jars(kind, download=call.has("download"), kafka_home=kafka_home)
         if call.has("daemon"):
             return _start_daemon(call, main_class, [again[0], *([f"--kafka-home={kafka_home}"] if kafka_home else []), *again[1:]])
-        jars = [*filter(None, [os.environ.get("CLASSPATH")]), *class_path(kind, kafka_home)]
+        jars: list[Path | str] = [*filter(None, [os.environ.get("CLASSPATH")]), *class_path(kind, kafka_home)]
         with closing(JavaWorkspace()) as workspace:
             tree = workspace.launch(find_java().command(jars, main_class, words_in(workspace.folder), workspace.folder))
             with heard_signals(end_signals(), tree.forward):

@@ -22,6 +22,7 @@ pytestmark = pytest.mark.qt_log_ignore("This plugin does not support")
 
 FAULTS = "kill stop restart pause resume power_loss fill_disk break_disk heal_disk isolate cut delay lose slow heal jump_clock"
 RULES = "add_rule break_client switch_rule remove_rule clear_rules release fail_held"
+JAVA = "kill_java stop_java restart_java remove_java create_connector"
 KEEP_ALL_DATA = (
     "set_rack add_broker add_controller remove_controller create_topic add_partitions add_acl"
     " reassign move_replicas propose_plan throttle_moves cancel_moves roll_log roll_back_migration"
@@ -59,7 +60,7 @@ def see_segments(live: LiveWindow, topic: str) -> None:
 
 
 def test_every_command_has_a_question_or_is_known_to_need_none(live: LiveWindow) -> None:
-    need_none = f"{FAULTS} {RULES} {KEEP_ALL_DATA}".split()
+    need_none = f"{FAULTS} {RULES} {JAVA} {KEEP_ALL_DATA}".split()
     assert {name for name in COMMANDS if name not in live.context.questions} == set(need_none)
 
 

@@ -24,6 +24,7 @@ from kafkalab.engine.cluster.event_log import PARTITION_LINES_MAX, EventLog
 from kafkalab.engine.cluster.options import Isolation
 from kafkalab.engine.cluster.processes.log_format import LineFormatter
 from kafkalab.engine.telemetry import events as ev
+from kafkalab.engine.telemetry.java import JavaState
 from kafkalab.engine.telemetry.membership import ContactLost, ContactMade
 from kafkalab.engine.telemetry.migration import DriverState, MigrationStep
 from kafkalab.engine.telemetry.rebalances import MemberStep
@@ -56,6 +57,7 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "Change": "added",
         "Outcome": "released",
         "MigrationStep": MigrationStep.CONVERT_BROKER,
+        "JavaState": JavaState.FAILED,
         "DriverState": DriverState.DUAL_WRITE,
         "Rule": Rule(client=text, hold=True),
         "AppliedRule": AppliedRule(1, "hold", text),
