@@ -32,7 +32,7 @@
     </message>
     <message>
       <source>Look again</source>
-      <translation type="unfinished" />
+      <translation>다시 찾기</translation>
     </message>
     <message>
       <source>Get Java at adoptium.net</source>

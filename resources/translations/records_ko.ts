@@ -4,8 +4,8 @@
   <context>
     <name>kafkalab/records/decoding.py</name>
     <message>
-      <source>Not a record that Kafka 4.3 knows: {reason}</source>
-      <translation>Kafka 4.3에 정의되지 않은 레코드입니다: {reason}</translation>
+      <source>Not a record that Kafka 4.4 knows: {reason}</source>
+      <translation type="unfinished" />
     </message>
   </context>
   <context>
