@@ -12,12 +12,14 @@ import psutil
 import pytest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from kafkalab.lessons.catalogue import entry_of
+from kafkalab.lessons.catalogue import entry_of, find_lesson
 from kafkalab.lessons.progress import FILE_NAME, LessonProgress
 from kafkalab.lessons.view import Phase
 from kafkalab.ui.bridge.calls import call
 from kafkalab.ui.bridge.programs import ProgramSpec
+from kafkalab.ui.features.java.jars_dialog import JarsDialog
 from kafkalab.ui.shell.stage import CLUSTER
+from tests.support.fakes.java import java_machine
 from tests.support.processes import has_ended
 from tests.support.waiting import wait_for
 from tests.support.window.lesson_pictures import SMALL_CLUSTER, Learner, prepare_home
@@ -203,3 +205,20 @@ def test_a_window_that_is_killed_in_a_lesson_leaves_no_process_and_no_folder(hom
             program.kill()
     wait_for(lambda: all(has_ended(one.pid) for one in started), "the end", WAIT_S)
     assert not list(temporary.glob("kafkalab-*/**/*.log"))
+
+
+def test_a_lesson_with_java_opens_once_its_jars_are_fetched(qapp: QApplication, tmp_path: Path) -> None:
+    def script(user: User) -> Steps:
+        window, lessons = user.session.window, user.session.lessons
+        yield user.sees("Default")
+        assert not lessons.start(find_lesson("connect", "en"))
+        yield lambda: window.findChild(JarsDialog)
+        assert lessons.current is None and machine.asked == []
+        window.findChild(JarsDialog).submit_button.click()
+        yield lambda: lessons.current is not None
+        yield Learner(user).is_due
+        assert Learner(user).view.step.id == "worker" and not window.isVisible()
+
+    prepare_home(tmp_path)
+    with java_machine(tmp_path) as machine:
+        use_program(SMALL_CLUSTER, tmp_path, script)

@@ -1,0 +1,76 @@
+"""The window's share consumer on real brokers."""
+
+from __future__ import annotations
+
+from contextlib import closing
+
+import pytest
+
+from kafkalab import Lab
+from kafkalab.engine.client.client import KafkaClient
+from kafkalab.engine.cluster.attached.coordinators import survey_groups
+from kafkalab.engine.cluster.attached.survey import BrokerSurvey
+from kafkalab.engine.common.ids import TopicPartition
+from kafkalab.engine.telemetry.levels import GroupKey, GroupOffsetKey
+from kafkalab.workload.orders import ClientOrders
+from kafkalab.workload.programs.program import ProgramState
+from kafkalab.workload.programs.roster import ProgramRoster
+from tests.support.waiting import wait_for
+
+CONFIG = {
+    "broker.session.timeout.ms": 3_000,
+    "broker.heartbeat.interval.ms": 300,
+    "offsets.topic.num.partitions": 1,
+    "share.coordinator.state.topic.num.partitions": 1,
+    "group.share.min.heartbeat.interval.ms": 500,
+    "group.share.heartbeat.interval.ms": 500,
+}
+COOK = {"group.id": "cooks", "group.protocol": "share"}
+JOBS = TopicPartition("jobs", 0)
+
+
+@pytest.mark.thorough
+@pytest.mark.expects_warnings
+def test_it_finishes_its_records_through_a_kill_of_the_leader() -> None:
+    with Lab(brokers=3, controllers=1, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
+        orders = ClientOrders(roster)
+        lab.create_topic("jobs", partitions=1, replication_factor=3)
+        orders.start_consumer("cook", "jobs", {**COOK, "work_ms": 10, "fails_on": "bad", "on_failure": "reject"})
+        cook = roster.named("cook")
+
+        def start_offset() -> int | None:
+            return group.committed.get(JOBS) if (group := lab.describe().groups.get("cooks")) else None
+
+        wait_for(lambda: start_offset() == 0, "the group's start")
+        lab.add_rule("ShareAcknowledge", hold=True, after=3, times=1)
+        orders.write("jobs", "bad")
+        orders.write("jobs", "good", count=40)
+        wait_for(lambda: lab.rules()[0].hits > 0, "the acceptance that is held")
+        lab.kill(lab.describe().topics["jobs"].partitions[0].leader)
+        wait_for(lambda: start_offset() == 41, "the last acceptance")
+        assert lab.ledger("jobs").groups["cooks"].fetched_again > 0 == lab.ledger("jobs").groups["cooks"].skipped
+
+        # What the window learns of the group when it is only attached.
+        with KafkaClient(lab.bootstrap_servers, "survey") as client:
+            survey = BrokerSurvey(client, client.retry(lambda: client.coordinator("cooks")))
+            survey_groups(survey, survey.node_id)
+        assert [(one.client_id, one.assignment) for one in survey.levels[GroupKey("cooks")].members] == [("cook", (JOBS,))]
+        assert survey.levels[GroupOffsetKey("cooks", *JOBS)].offset == 41 and not survey.gaps
+
+        orders.stop_program("cook")
+        # The confirmation of one acceptance may have been lost with the leader.
+        assert cook.state is ProgramState.STOPPED and cook.report.done in (39, 40) and cook.report.failed >= 1
+
+
+@pytest.mark.thorough
+def test_it_fails_with_the_reason_if_the_id_is_that_of_a_consumer_group() -> None:
+    with Lab(brokers=1, controllers=1, combined=True, config=CONFIG) as lab, closing(ProgramRoster(lambda: lab.access)) as roster:
+        orders = ClientOrders(roster)
+        lab.create_topic("jobs", partitions=1, replication_factor=1)
+        orders.start_consumer("reader", "jobs", {"group.id": "cooks"})
+        wait_for(lambda: roster.named("reader").report.is_joined, "the consumer group")
+        orders.start_consumer("cook", "jobs", COOK, stopped=True)
+        roster.start(cook := roster.named("cook"))
+        roster.advance()
+        wait_for(lambda: cook.state is ProgramState.FAILED, "the failure")
+        assert "not a share group" in cook.failure
