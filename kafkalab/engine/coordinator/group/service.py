@@ -19,8 +19,8 @@ from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors
 from kafkalab.engine.coordinator.group.consumer.describe import describe
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.consumer.validation import validate_heartbeat
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit
 from kafkalab.engine.coordinator.group.offsets import CommitAnswer, DeleteAnswer, FetchAnswer
 from kafkalab.engine.coordinator.group.shard import GroupShard

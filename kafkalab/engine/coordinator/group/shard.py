@@ -17,7 +17,7 @@ from kafkalab.engine.coordinator.group.consumer.classic_members import ClassicMe
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup, ConsumerGroupKey
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.coordinator.group.consumer.telemetry import ConsumerGroupTelemetry
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.offsets import GroupOffsets
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups
 from kafkalab.engine.coordinator.group.share.group import SHARE_GROUP_KEYS, ShareGroup

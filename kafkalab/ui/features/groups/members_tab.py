@@ -230,7 +230,7 @@ class GroupsView(StageView):
         shown = self._diagrams.get(group.group_type)
         if shown is None:
             # Importing the coordinator takes 0.1 s, so it waits until it is needed.
-            from kafkalab.engine.coordinator.group.consumer import states as consumer_states
+            from kafkalab.engine.coordinator.group.epochs import states as consumer_states
             from kafkalab.engine.coordinator.group.states import VALID_PREVIOUS
             from kafkalab.engine.coordinator.group.streams import states as streams_states
 

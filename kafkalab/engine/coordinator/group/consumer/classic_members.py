@@ -21,10 +21,10 @@ from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.groups import ConsumerGroups
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.migration import assignment_of, classic_metadata, migration_policy
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE, decode_subscription
 from kafkalab.engine.coordinator.group.epochs.change import Change
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.rebalance import MEMBER_ID_REQUIRED_FROM, rebalance_timeout_of, refuse_join
 
 if TYPE_CHECKING:

@@ -13,9 +13,9 @@ from typing import Final
 
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import NO_TARGET, Owned, Target, target_from_record
-from kafkalab.engine.coordinator.group.consumer.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.embedded import CONSUMER_PROTOCOL_TYPE
 from kafkalab.engine.coordinator.group.epochs.group import INITIAL_EPOCH, EpochGroup
+from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.offset_commit import PartitionOffset
 from kafkalab.engine.protocol.offsets_topic import (
     ConsumerGroupCurrentMemberAssignmentKey,

@@ -26,11 +26,11 @@ from kafkalab.engine.coordinator.group.consumer.migration import can_downgrade, 
 from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED
 from kafkalab.engine.coordinator.group.consumer.reconciliation import Reported, reconcile
 from kafkalab.engine.coordinator.group.consumer.regular_expressions import RegexRefresh, Resolution, compile_regex
-from kafkalab.engine.coordinator.group.consumer.settings import GroupSetting
 from kafkalab.engine.coordinator.group.consumer.target import topic_ids_of, update_target
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
 from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT
+from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
 from kafkalab.engine.protocol.offsets_topic import (
     ConsumerGroupCurrentMemberAssignmentKey,
     ConsumerGroupMemberMetadataKey,

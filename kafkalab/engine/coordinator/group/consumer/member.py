@@ -9,8 +9,8 @@ from types import MappingProxyType
 from typing import Final
 
 from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED, Owned, owned_from_record, owned_to_record
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
 from kafkalab.engine.coordinator.group.epochs.member import LEFT, EpochMember
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.protocol.offsets_topic import (
     ClassicMemberMetadata,
     ConsumerGroupCurrentMemberAssignmentValue,

@@ -15,7 +15,6 @@ from kafkalab.engine.coordinator.group.classic import ClassicGroup, ClassicMembe
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import Target, target_to_record
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.embedded import (
     CONSUMER_PROTOCOL_TYPE,
     Subscription,
@@ -24,6 +23,7 @@ from kafkalab.engine.coordinator.group.embedded import (
     encode_assignment,
 )
 from kafkalab.engine.coordinator.group.epochs.change import Change
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.offsets_topic import (
     ClassicMemberMetadata,

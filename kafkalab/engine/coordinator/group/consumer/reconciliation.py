@@ -16,7 +16,7 @@ from dataclasses import replace
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
 from kafkalab.engine.coordinator.group.consumer.partitions import NOTHING_OWNED, Owned, Target
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
 
 Reported = Mapping[uuid.UUID, Collection[int]] | None
 """The partitions that a member says it owns; None if it has not said so in this heartbeat."""

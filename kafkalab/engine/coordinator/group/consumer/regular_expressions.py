@@ -14,7 +14,7 @@ from kafkalab.engine.common.errors import ApiError
 from kafkalab.engine.common.patterns import pattern
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.timers import TimerTable
 from kafkalab.engine.metadata.image import MetadataImage
 from kafkalab.engine.protocol.offsets_topic import ConsumerGroupRegularExpressionValue

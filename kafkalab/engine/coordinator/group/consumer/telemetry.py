@@ -7,7 +7,7 @@ from enum import StrEnum
 from kafkalab.engine.coordinator.group.consumer.assignors import configured_assignors
 from kafkalab.engine.coordinator.group.consumer.group import ConsumerGroup
 from kafkalab.engine.coordinator.group.consumer.member import ConsumerMember
-from kafkalab.engine.coordinator.group.consumer.states import VALID_PREVIOUS, ConsumerGroupState
+from kafkalab.engine.coordinator.group.epochs.states import VALID_PREVIOUS, ConsumerGroupState
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry, Places
 
 

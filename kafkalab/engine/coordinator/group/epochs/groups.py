@@ -17,13 +17,13 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
-from kafkalab.engine.coordinator.group.consumer.settings import GroupSetting
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.group import GroupT
 from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT, MemberT
+from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.coordinator.group.epochs.telemetry import EpochGroupTelemetry
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.rebalance import ClassicGroups, milliseconds
 from kafkalab.engine.coordinator.result import Result
 from kafkalab.engine.coordinator.shard import ShardContext

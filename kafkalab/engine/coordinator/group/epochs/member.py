@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from typing import Final, TypeVar
 
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.protocol.record_parts import RecordValue
 
 LEFT: Final = -1

@@ -10,11 +10,11 @@ from typing import Generic
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.texts import translatable
-from kafkalab.engine.coordinator.group.consumer.states import ConsumerGroupState
-from kafkalab.engine.coordinator.group.consumer.topics import GroupTopics
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.group import GroupT
 from kafkalab.engine.coordinator.group.epochs.member import MemberT
+from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
+from kafkalab.engine.coordinator.group.epochs.topics import GroupTopics
 from kafkalab.engine.coordinator.group.telemetry import GroupTelemetry
 from kafkalab.engine.coordinator.shard import ShardContext
 from kafkalab.engine.telemetry.levels import GroupLevel, GroupMemberLevel

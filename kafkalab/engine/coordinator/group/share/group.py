@@ -8,9 +8,9 @@ from typing import Final, Literal
 
 from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.coordinator.group.consumer.partitions import NO_TARGET, Target, target_from_record, target_to_record
-from kafkalab.engine.coordinator.group.consumer.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.epochs.group import INITIAL_EPOCH, EpochGroup
 from kafkalab.engine.coordinator.group.epochs.member import LEFT, EpochMember
+from kafkalab.engine.coordinator.group.epochs.states import ConsumerGroupState
 from kafkalab.engine.coordinator.group.offset_commit import OffsetCommit, PartitionOffset
 from kafkalab.engine.protocol.offsets_topic import (
     ShareGroupCurrentMemberAssignmentKey,

@@ -19,10 +19,10 @@ from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.consumer.assignors import Subscriber
 from kafkalab.engine.coordinator.group.consumer.partitions import target_to_record
-from kafkalab.engine.coordinator.group.consumer.settings import GroupSetting
 from kafkalab.engine.coordinator.group.consumer.target import topic_ids_of
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
+from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
 from kafkalab.engine.coordinator.group.share.assignor import Place, assign_simple, by_topic, places_of
 from kafkalab.engine.coordinator.group.share.group import ShareGroup, ShareMember
 from kafkalab.engine.coordinator.share.state import UNSET, ShareState, StateAnswer

@@ -15,10 +15,10 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.coordinator.group.caller import Caller, Respond
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
-from kafkalab.engine.coordinator.group.consumer.settings import GroupSetting
 from kafkalab.engine.coordinator.group.epochs.change import Change
 from kafkalab.engine.coordinator.group.epochs.groups import EpochGroups
 from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT
+from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
 from kafkalab.engine.coordinator.group.streams.assignor import TaskCandidate, TaskRoles, assign
 from kafkalab.engine.coordinator.group.streams.describe import partitions_by_endpoint, task_lists
 from kafkalab.engine.coordinator.group.streams.description import processors_of

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, Protocol
 
-from kafkalab.engine.coordinator.group.consumer.states import MemberState
 from kafkalab.engine.coordinator.group.epochs.member import LEFT, EpochMember
+from kafkalab.engine.coordinator.group.epochs.states import MemberState
 from kafkalab.engine.coordinator.group.streams.assignor import Task, TaskRoles
 from kafkalab.engine.protocol.offsets_topic import (
     EpochedTasks,

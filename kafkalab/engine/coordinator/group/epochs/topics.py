@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalab.engine.coordinator.group.consumer.metadata_hash import hash_of_topic, hash_of_topics
+from kafkalab.engine.coordinator.group.epochs.metadata_hash import hash_of_topic, hash_of_topics
 from kafkalab.engine.metadata.image import MetadataDelta, MetadataImage
 
 
