@@ -6,7 +6,6 @@ session here any more, because the offsets of an empty group can be altered or d
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
@@ -26,7 +25,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.replica.manager import ReplicaManager
     from kafkalab.engine.replica.partition import HostedPartition
     from kafkalab.engine.share.dead_letters import DeadLetterWriter
-    from kafkalab.engine.share.window import LockHolder, OffsetRun
+    from kafkalab.engine.share.window import LockHolder
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 
@@ -55,8 +54,6 @@ class ShareLeader:
         self.clock = clock
         self.store = store
         self.dead_letters = dead_letters
-        self.on_settled: Callable[[str, HostedPartition, Sequence[OffsetRun]], None] = lambda group_id, partition, runs: None
-        """Called with the runs whose states the share coordinator has just stored."""
         self._config = config
         self._image = image
         self._replicas = replicas

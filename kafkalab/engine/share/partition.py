@@ -68,7 +68,6 @@ class SharePartitionHost(Protocol):
 
     clock: Clock
     store: ShareStateClient
-    on_settled: Callable[[str, HostedPartition, Sequence[OffsetRun]], None]
 
     @property
     def dead_letters(self) -> DeadLetterSink: ...
@@ -325,7 +324,6 @@ class SharePartition:
             self.window.advance(start_offset)
             if self._unwritten or self.window.start_offset > start_offset:
                 self._write_soon()
-            self._host.on_settled(self.key.group_id, self.partition, runs)
             # The fetches that have waited come first. Otherwise a member that acknowledges would take all the room that it frees.
             confirmed, self._unconfirmed = self._unconfirmed[:acknowledgements], self._unconfirmed[acknowledgements:]
             self._resume()
