@@ -25,6 +25,8 @@ T = TypeVar("T")
 LOOK_TIMEOUT_S: Final = 5.0
 AGAIN_AFTER_S: Final = 3.0
 """The pause before a worker that did not answer is called again, and between two searches for the topics."""
+START_S: Final = 30.0
+"""A worker joins its group before its web server has the REST API, and answers Not Found meanwhile."""
 NO_WORKER: Final = translatable("No worker can be called. The Workers tab says why.")
 
 
@@ -44,7 +46,7 @@ class WorkerSighting(NamedTuple):
 
 
 class ConnectWorker(NamedTuple):
-    """A member of the group. It can be called if it has a version."""
+    """A member of the group. It can be called if it has a version, and is starting if it has nothing but its address."""
 
     url: str
     version: str = ""
@@ -98,6 +100,7 @@ class ConnectWatcher:
         self._tails: dict[Store, TopicTail] = {}
         self._worker_ids: set[str] = set()
         self._called: dict[str, tuple[ConnectWorker, float]] = {}
+        self._joined_at: dict[str, float] = {}
         self._searched_at = -inf
 
     def look(self, sighting: WorkerSighting) -> ConnectState:
@@ -105,6 +108,7 @@ class ConnectWatcher:
         known_plugins = len(self._masker.typed)
         state, has_news, problem = self.state, False, ""
         try:
+            self._joined_at = {url: self._joined_at.get(url, time.monotonic()) for url in sighting.urls}
             self._called = {url: self._greet(url, sighting.allowed) for url in sorted(sighting.urls)}
             state = replace(state, workers=[worker for worker, _ in self._called.values()])
             self._worker_ids.update(one.worker_id for one in state.workers)
@@ -147,6 +151,8 @@ class ConnectWatcher:
         try:
             identity = WorkerApi(url, LOOK_TIMEOUT_S).identity()
         except WorkerError as error:
+            if str(error) == "Not Found" and now - self._joined_at[url] < START_S:
+                return ConnectWorker(url), -inf
             return ConnectWorker(url, problem=str(error)), time.monotonic()
         if identity.kafka_cluster_id != self._client.metadata(()).cluster_id:
             return ConnectWorker(url, problem=translatable("The worker at {url} belongs to another Kafka cluster.").format(url=url)), now

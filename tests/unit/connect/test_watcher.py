@@ -52,6 +52,15 @@ def test_a_worker_of_another_cluster_at_the_address_is_left_alone(client: KafkaC
         assert "another Kafka cluster" in state.workers[0].problem and "not the address of a worker" in state.workers[1].problem
 
 
+def test_a_worker_gets_time_to_start_its_rest_api(client: KafkaClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    with FakeWorker() as worker:
+        worker.answers["GET /"] = 404, {"message": "Not Found"}
+        watch, sighting = ConnectWatcher(client, "workers"), WorkerSighting([worker.url], [])
+        assert watch.look(sighting).workers == [watcher.ConnectWorker(worker.url)]
+        monkeypatch.setattr(watcher, "START_S", 0.0)
+        assert watch.look(sighting).workers[0].problem == "Not Found"
+
+
 def test_without_the_topics_the_worker_is_asked(client: KafkaClient) -> None:
     with FakeWorker(client.metadata().cluster_id) as worker:
         status = {"connector": {"state": "RUNNING"}, "tasks": [{"id": 0, "state": "FAILED", "trace": "hunter22?"}]}

@@ -59,7 +59,9 @@ class WorkersTab(TablePanel[ConnectWorker]):
 
 
 def _reach(worker: ConnectWorker) -> str:
-    return tr("on another machine, not called") if worker.needs_consent else tr_message(worker.problem) or tr("answers")
+    if worker.needs_consent:
+        return tr("on another machine, not called")
+    return tr_message(worker.problem) or (tr("answers") if worker.version else tr("starting"))
 
 
 class ConnectHistoryTab(TablePanel[ConnectChange]):

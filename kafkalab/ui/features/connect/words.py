@@ -83,4 +83,5 @@ def of_workers(state: ConnectState) -> Diagnosis | None:
         cause = tr("KafkaLab calls it only when you say so. Until then nothing can be changed, and passwords are told by their names only.")
         action = NoticeAction(tr("Call this address"), "connect.call", Link.place(CONNECT), remote)
         return Diagnosis(tr("The worker at {url} is on another machine.").format(url=remote), cause, (action,), Tone.MUTED)
-    return Diagnosis(tr("No worker answers, so nothing can be changed."), tr_message(state.workers[0].problem))
+    problem = next((one.problem for one in state.workers if one.problem), "")
+    return Diagnosis(tr("No worker answers, so nothing can be changed."), tr_message(problem)) if problem else None
