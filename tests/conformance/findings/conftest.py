@@ -21,6 +21,8 @@ QUICK_GROUPS = {
     "group.consumer.heartbeat.interval.ms": 100,
     "group.streams.initial.rebalance.delay.ms": 0,
     "group.streams.assignment.interval.ms": 0,
+    "group.streams.min.heartbeat.interval.ms": 100,
+    "group.streams.min.session.timeout.ms": 100,
 }
 WINDOWS = (
     (commits.NeverCommits, "COMMITS_WITHIN_MS"),

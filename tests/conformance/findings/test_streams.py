@@ -11,11 +11,12 @@ import pytest
 from kafkalab import Lab
 from kafkalab.engine.capture.follow import follow
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.findings.diagnoses.streams import LongRestore
+from kafkalab.engine.findings.diagnoses.streams import LongRestore, MissingSourceTopic
+from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
-from tests.support.clients.patients import Patients
+from tests.support.clients.patients import HOUR_MS, Patients
 from tests.support.clients.raw_client import RawClient
-from tests.support.clients.stream_thread import StreamThread
+from tests.support.clients.stream_thread import StreamThread, word_count
 from tests.support.waiting import wait_for
 
 Join = Callable[..., StreamThread]
@@ -59,6 +60,20 @@ def test_topics_that_are_not_copartitioned_are_found_after_the_thread_has_left(
     join("a", source_topics=[topic, f"{topic}-wide"], copartition_groups=[{"source_topics": [0, 1]}]).send(-1)
     finding = patients.found("not-copartitioned")
     assert f"{topic}=1, {topic}-wide=2" in finding.text and "repartition()" in finding.advice and finding.is_warning
+
+
+def test_the_cause_stands_after_the_application_has_died_until_its_topics_change(
+    lab: Lab, patients: Patients, join: Join, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(MissingSourceTopic, "lasts_ms", 1)
+    thread = join("a", source_topics=[f"{topic}s"])
+    patients.found("missing-source-topic")
+    thread.send(-1)
+    lab.create_topic(f"{topic}-other")
+    wait_for(lambda: not lab.describe().groups[topic].members, "an empty group")
+    assert not patients.found("missing-source-topic").is_over
+    lab.create_topic(f"{topic}s")
+    patients.found("missing-source-topic", lambda one: one.is_over)
 
 
 def test_a_thread_without_a_task_is_named_until_it_gets_one(patients: Patients, join: Join, topic: str) -> None:
@@ -107,3 +122,20 @@ def test_a_rule_expires_a_thread_and_its_requests_can_be_followed(lab: Lab, join
     rows = [row for row in lab.requests("StreamsGroupHeartbeat") if row.groups == (topic,)]
     again = [row for row in rows if row.decoded_request.member_epoch == 0][-1]
     assert follow(rows, again) == rows[rows.index(again) :]
+
+
+@pytest.mark.thorough
+def test_an_application_that_stays_in_its_group_is_not_told_to_close_a_consumer(
+    lab: Lab, patients: Patients, topic: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(ClusterMirror, "calm_ms", HOUR_MS)
+    configs = [
+        {"name": f"streams.{name}.ms", "config_operation": 0, "value": value}
+        for name, value in (("heartbeat.interval", "100"), ("session.timeout", "3000"))
+    ]
+    with RawClient(lab.bootstrap_servers, client_id="a-StreamThread-1-consumer") as client:
+        client.ask(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, {"resources": [{"resource_type": 32, "resource_name": topic, "configs": configs}]})
+        client.ask(ApiKey.FIND_COORDINATOR, 4, {"coordinator_keys": [topic]})
+        thread = StreamThread(client.ask, f"{topic}-a", group=topic, topology=word_count(topic, topic))
+        wait_for(lambda: thread.join().error_code == Errors.NONE, "the thread has joined")
+    assert "even after close()" in patients.found("missed-heartbeats").advice

@@ -178,6 +178,8 @@ class MissedHeartbeats(_Removal):
             else:
                 text = translatable("{client} disconnected without leaving group {group}, so its partitions had no reader for {span}.")
                 advice = translatable("Close the consumer before the program ends. After a crash, the group waits for {setting}.")
+                if self.cluster.is_streams_application(member.group):
+                    advice = translatable("Kafka Streams may stay in its group even after close(). Its tasks then wait for {setting}.")
             self.report(
                 member.client_id,
                 text.format(client=member.client_id, group=member.group, span=seconds(step.silent_ms)),

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import ClassVar, Final
 
 from kafkalab.engine.common.texts import joined, translatable
 from kafkalab.engine.coordinator.group.streams.topology import StreamsStatusCode
-from kafkalab.engine.findings.diagnosis import ClientDiagnosis, listed, seconds
+from kafkalab.engine.findings.diagnosis import FINDINGS_PER_KIND_MAX, ClientDiagnosis, listed, seconds
 from kafkalab.engine.findings.recent import Recent
 from kafkalab.engine.findings.sampling import Seen
 from kafkalab.engine.findings.view import ClusterMirror
 from kafkalab.engine.protocol.apis import ApiKey
+from kafkalab.engine.telemetry.findings import Finding
 from kafkalab.engine.telemetry.levels import GroupLevel
 from kafkalab.engine.telemetry.restores import StoreRestore, restores
 
@@ -23,6 +25,19 @@ class _NotReady(ClientDiagnosis):
     apis = (ApiKey.STREAMS_GROUP_HEARTBEAT,)
     status: ClassVar[StreamsStatusCode]
 
+    def __init__(self, cluster: ClusterMirror) -> None:
+        super().__init__(cluster)
+        self._sources: Recent[str, dict[str, int]] = Recent(FINDINGS_PER_KIND_MAX)  # by group, at its last report
+
+    def still_holds(self, finding: Finding) -> bool:
+        """The application would fail again for as long as its source topics stay as they were."""
+        sources = self._sources.get(finding.group, {})
+        return bool(sources) and finding.group in self.cluster.groups and sources == self._partition_counts(sources)
+
+    def _partition_counts(self, names: Iterable[str]) -> dict[str, int]:
+        topics = self.cluster.topics
+        return {name: topics[name].partitions if name in topics else 0 for name in names}
+
     def on_request(self, seen: Seen) -> None:
         request, response = seen.request, seen.response
         if request is None or response is None or response.error_code or request.member_epoch < 0 or response.status is None:
@@ -32,6 +47,8 @@ class _NotReady(ClientDiagnosis):
         earlier = [client_id for client_id, subject in self.findings if subject == group]
         detail = next((one.status_detail for one in response.status if one.status_code == self.status), None)
         if detail is not None:
+            if (member := self.cluster.members.get(request.member_id)) is not None:
+                self._sources[group] = self._partition_counts(member.topics)
             self.tell(earlier[0] if earlier else seen.client_id, group, detail[:DETAIL_LENGTH_MAX], seen)
         elif earlier:
             self.resolve(earlier[0], group)
