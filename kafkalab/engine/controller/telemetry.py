@@ -9,7 +9,7 @@ from typing import Final
 
 from kafkalab.engine.common.config import BrokerConfig
 from kafkalab.engine.common.config.describe import is_sensitive_on_broker
-from kafkalab.engine.common.features import levels_to_raise, upgrade_command
+from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, levels_to_raise, upgrade_command
 from kafkalab.engine.common.ids import uuid_to_text
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.controller.elections import MIN_ISR
@@ -76,7 +76,8 @@ class ControllerTelemetry:
 
     def take_over(self, image: MetadataImage) -> None:
         """On a newly active controller: report every level again."""
-        if higher := levels_to_raise(image.features):
+        # A new cluster has no levels until its first controller has written them.
+        if METADATA_VERSION_FEATURE in image.features and (higher := levels_to_raise(image.features)):
             present = ", ".join(f"{name}={image.features.get(name, 0)}" for name in higher)
             log.info("This cluster's folder has %s. For the levels of a new cluster, run: %s", present, upgrade_command(higher))
         for key in self._gone:

@@ -78,3 +78,12 @@ def test_a_smaller_isr_increments_the_leader_epoch_below_a_level(level: int, rai
     assert leader_after((1, 2), partition) == (1 if raises else LEADER_UNCHANGED)
     smaller = PartitionRegistration(replicas=(1, 2, 3), isr=(1, 2), leader=1, leader_epoch=4, partition_epoch=9)
     assert leader_after((1, 2, 3), smaller) == LEADER_UNCHANGED
+
+
+def test_only_a_folder_that_has_levels_is_told_to_raise_them(caplog: pytest.LogCaptureFixture) -> None:
+    with caplog.at_level("INFO", "kafkalab.engine.controller.telemetry"):
+        lab = ControllerHarness()
+        assert "folder has" not in caplog.text
+        lab.resign()
+        lab.lead()
+        assert "folder has metadata.version=30" in caplog.text
