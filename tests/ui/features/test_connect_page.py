@@ -89,7 +89,7 @@ def test_the_form_shows_errors_at_their_fields_and_keeps_passwords(live: LiveWin
     dialog.fields["name"].input.setText("50%")
     dialog.submit()
     assert "Choose a name without" in dialog.status.text()
-    dialog.fields["name"].input.setText("<b>new<b")
+    dialog.fields["name"].input.setText(" <b>new<b ")
     dialog.fields["batch.size"].input.setText("many")
     dialog.submit()
     live.wait(lambda: "Invalid value many" in dialog.fields["batch.size"].error.text())

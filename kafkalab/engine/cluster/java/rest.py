@@ -52,6 +52,15 @@ def connector_path(name: str, rest: str = "") -> str:
     return f"/connectors/{quote(name, safe='')}/{rest}".removesuffix("/")
 
 
+def check_connector_name(name: str) -> None:
+    """Connect accepts more names, but the web server of Kafka 4.3 refuses every address that has one of them.
+
+    :raises ValueError: for such a name.
+    """
+    if name in (".", "..") or not set(name).isdisjoint("%/\\"):
+        raise ValueError(translatable("Choose a name without %, / and \\: a worker could not change or delete this connector."))
+
+
 class WorkerRest:
     """The requests that the host sends to its own workers. All methods block, and raise :class:`WorkerError`."""
 

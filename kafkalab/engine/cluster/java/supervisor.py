@@ -16,7 +16,7 @@ from kafkalab.engine.client.security import ClusterAccess
 from kafkalab.engine.cluster.errors import HostError
 from kafkalab.engine.cluster.java import settings
 from kafkalab.engine.cluster.java.jars import class_path, missing_jars
-from kafkalab.engine.cluster.java.rest import WorkerError, WorkerRest
+from kafkalab.engine.cluster.java.rest import WorkerError, WorkerRest, check_connector_name
 from kafkalab.engine.cluster.java.runtime import JavaRuntime, find_java
 from kafkalab.engine.cluster.java.supervised import SupervisedProgram
 from kafkalab.engine.cluster.plan.ports import PORT_MAX, free_ports, is_port_free
@@ -139,9 +139,12 @@ class JavaSupervisor:
 
     def create_connector(self, name: str, config: Mapping[str, str], timeout: float) -> None:
         """Have a worker store a connector's settings."""
+        if not name:
+            raise HostError(translatable("A connector needs a name."))
         try:
+            check_connector_name(name)
             WorkerRest(self.running_worker().url, timeout).update(name, config)
-        except WorkerError as e:
+        except (ValueError, WorkerError) as e:
             text = translatable("The connector {name} was not saved: {reason}")
             raise HostError(text.format(name=name, reason=e)) from e
 
@@ -201,7 +204,7 @@ class JavaSupervisor:
         access, now = self._cluster.access(), program.now
         security = {key: value for key, value, _ in read_properties(access.own_properties_file)} if access.own_properties_file else {}
         if recipe.kind is JavaKind.CONNECT:
-            own = settings.worker_settings(now.group, Path(now.plugins), self._cluster.replicas(), security) | {"listeners": now.url}
+            own = settings.worker_settings(now.group, _plugins_of(now), self._cluster.replicas(), security) | {"listeners": now.url}
         else:
             own = settings.word_count_settings(recipe.config["group.protocol"], program.workspace.folder / "state", security)
         return {"bootstrap.servers": access.bootstrap_servers, "client.id": now.name, **own, **recipe.config}
@@ -214,6 +217,17 @@ class JavaSupervisor:
 
 def _port_of(worker: JavaProgram) -> int:
     return int(worker.url.rpartition(":")[2])
+
+
+def _plugins_of(worker: JavaProgram) -> Path:
+    folder = Path(worker.plugins)
+    if not folder.is_dir():
+        raise HostError(translatable("There is no folder {folder} for plug-ins.").format(folder=folder))
+    # Connect splits plugin.path at commas, and starts without the parts that it does not find.
+    if "," in worker.plugins and any(folder.iterdir()):
+        text = translatable("Connect cannot load plug-ins from {folder}, because the path has a comma. Move them to a folder without one.")
+        raise HostError(text.format(folder=folder))
+    return folder
 
 
 def _not_started(name: str, error: OSError) -> HostError:

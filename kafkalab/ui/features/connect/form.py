@@ -13,6 +13,7 @@ from kafkalab.connect.connectors import Connector
 from kafkalab.connect.masking import PLUGIN_SETTING, PasswordMasker
 from kafkalab.connect.rest import ConnectorPlugin, SettingDefinition, ValidatedSetting, WorkerApi
 from kafkalab.connect.watcher import ConnectState
+from kafkalab.engine.cluster.java.rest import check_connector_name
 from kafkalab.ui.bridge.jobs import Job
 from kafkalab.ui.features.connect.setting_field import SettingField
 from kafkalab.ui.features.connect.watch import ConnectWatch
@@ -182,10 +183,10 @@ class ConnectorDialog(FormDialog):
         if not self.fields:
             raise ValueError
         values = {name: value for name, field in self.fields.items() if (value := field.value()) is not None}
-        name = values.get("name", "").strip()
-        # Connect accepts these names, but the web server of Kafka 4.3 refuses every address that has one.
-        if self._edited is None and (name in (".", "..") or not set(name).isdisjoint("%/\\")):
-            raise ValueError(tr("Choose a name without %, / and \\: a worker could not change or delete this connector."))
+        if self._edited is None and "name" in values:
+            # A worker trims the name of a new connector, and refuses settings that have it untrimmed.
+            values["name"] = values["name"].strip()
+            check_connector_name(values["name"])
         return {**values, PLUGIN_SETTING: self.plugin.currentData()}
 
     def check(self) -> None:

@@ -52,8 +52,8 @@ def test_a_worker_is_started_killed_restarted_and_stopped(lab: Lab, machine: Jav
     assert given["class"].endswith(".ConnectDistributed") and given["listeners"] == first.url and first.url.startswith("http://127.0.0.1:")
     assert (given["bootstrap.servers"], given["offset.flush.interval.ms"]) == (lab.bootstrap_servers, "5")
     assert Path(given["plugin.path"]).is_dir()
-    with pytest.raises(HostError, match="connector a/b was not saved: no class"):
-        lab.create_connector("a/b", {})
+    with pytest.raises(HostError, match="connector a b was not saved: no class"):
+        lab.create_connector("a b", {})
     lab.kill_java("connect-1")
     assert lab.java_programs["connect-1"].state == "killed" and is_gone(first.pid)
     second = lab.restart_java("connect-1")
@@ -88,7 +88,7 @@ def test_a_kill_ends_the_wait_for_a_start(lab: Lab) -> None:
         ({"port": 70_000}, "A port is a number"),
         ({"port": "80"}, "must be of the type"),
         ({"program": "../x"}, "at most 64 letters"),
-        ({"plugins": "no such folder"}, "could not be started.*no such folder"),
+        ({"plugins": "no such folder"}, "no folder .*no such folder for plug-ins"),
         ({"kafka_home": "no such folder"}, "Apache Kafka 4 or newer"),
         ({"config": {"listeners": "http://127.0.0.1:0"}}, "port instead of listeners"),
     ],
@@ -97,6 +97,21 @@ def test_a_refused_start_leaves_no_program(lab: Lab, arguments: dict[str, Any], 
     with pytest.raises(HostError, match=complaint):
         lab.start_connect(download=True, **arguments)
     assert lab.java_programs == {}
+
+
+def test_plugins_that_a_worker_would_miss_are_refused(lab: Lab, tmp_path: Path) -> None:
+    (plugins := tmp_path / "Kim, Minsu").mkdir()
+    lab.start_connect(plugins=str(plugins), download=True)
+    (plugins / "jdbc").mkdir()
+    with pytest.raises(HostError, match="the path has a comma"):
+        lab.start_connect(plugins=str(plugins))
+    assert list(lab.java_programs) == ["connect-1"]
+
+
+@pytest.mark.parametrize(("name", "complaint"), [("a/b", "a name without"), ("50%", "a name without"), ("", "needs a name")])
+def test_a_connector_that_no_address_can_name_is_refused(lab: Lab, name: str, complaint: str) -> None:
+    with pytest.raises(HostError, match=complaint):
+        lab.create_connector(name, {})
 
 
 def test_a_taken_port_is_refused(lab: Lab) -> None:
