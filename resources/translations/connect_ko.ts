@@ -407,6 +407,10 @@
       <translation>응답함</translation>
     </message>
     <message>
+      <source>starting</source>
+      <translation>시작 중</translation>
+    </message>
+    <message>
       <source>Time</source>
       <translation>시각</translation>
     </message>

@@ -3347,7 +3347,7 @@
     </message>
     <message>
       <source>a rule has expired its session</source>
-      <translation type="unfinished" />
+      <translation>규칙이 세션을 만료시킴</translation>
     </message>
   </context>
   <context>
@@ -4143,51 +4143,51 @@
     <name>kafkalab/engine/findings/diagnoses/streams.py</name>
     <message>
       <source>Source topic does not exist</source>
-      <translation type="unfinished" />
+      <translation>소스 토픽이 없습니다</translation>
     </message>
     <message>
       <source>Create the topic before the application starts, or correct its name in the topology.</source>
-      <translation type="unfinished" />
+      <translation>애플리케이션을 시작하기 전에 토픽을 만들거나 토폴로지의 토픽 이름을 고치세요.</translation>
     </message>
     <message>
       <source>Application {group} gets no tasks. The coordinator says: {detail}</source>
-      <translation type="unfinished" />
+      <translation>애플리케이션 {group}에 태스크가 할당되지 않습니다. 코디네이터의 설명: {detail}</translation>
     </message>
     <message>
       <source>Topics are not co-partitioned</source>
-      <translation type="unfinished" />
+      <translation>토픽이 코파티셔닝되지 않았습니다</translation>
     </message>
     <message>
       <source>Topics that are joined need equal numbers of partitions. Add partitions, or call repartition() before the join.</source>
-      <translation type="unfinished" />
+      <translation>조인하는 토픽은 파티션 수가 같아야 합니다. 파티션을 추가하거나 조인 전에 repartition()을 호출하세요.</translation>
     </message>
     <message>
       <source>An internal topic was made for another number of partitions. Delete the group with its internal topics.</source>
-      <translation type="unfinished" />
+      <translation>내부 토픽이 다른 파티션 수에 맞춰 만들어졌습니다. 그룹을 내부 토픽과 함께 삭제하세요.</translation>
     </message>
     <message>
       <source>More instances than tasks</source>
-      <translation type="unfinished" />
+      <translation>태스크보다 인스턴스가 많습니다</translation>
     </message>
     <message>
       <source>A task has one thread. Run fewer instances, lower {setting}, or give the source topics more partitions.</source>
-      <translation type="unfinished" />
+      <translation>태스크 하나는 스레드 하나가 맡습니다. 인스턴스를 줄이거나, {setting} 값을 낮추거나, 소스 토픽의 파티션을 늘리세요.</translation>
     </message>
     <message>
       <source>{client} has no task: application {group} has {threads} stream threads, and its task count is {tasks}.</source>
-      <translation type="unfinished" />
+      <translation>{client}에 태스크가 없습니다. 애플리케이션 {group}의 스트림 스레드는 {threads}개이고 태스크는 {tasks}개입니다.</translation>
     </message>
     <message>
       <source>A restore holds up processing</source>
-      <translation type="unfinished" />
+      <translation>복원 때문에 처리가 멈춰 있습니다</translation>
     </message>
     <message>
       <source>Keep state.dir across restarts. With {setting} at 1, another instance has a copy of the store ready.</source>
-      <translation type="unfinished" />
+      <translation>재시작해도 state.dir을 유지하세요. {setting} 값이 1이면 다른 인스턴스가 저장소의 사본을 준비해 둡니다.</translation>
     </message>
     <message>
       <source>{client} of application {group} has been restoring {topics} for {span}, with {left} offsets to go. Until then these tasks process nothing: {tasks}.</source>
-      <translation type="unfinished" />
+      <translation>애플리케이션 {group}의 {client}에서 {topics} 복원이 {span} 동안 진행 중이며 오프셋 {left}개가 남았습니다. 끝날 때까지 다음 태스크는 아무것도 처리하지 않습니다: {tasks}.</translation>
     </message>
   </context>
   <context>
