@@ -349,10 +349,6 @@
       <source>The worker has no plug-in for connectors. Add one to its plugin.path, and restart it.</source>
       <translation>워커에 커넥터 플러그인이 없습니다. plugin.path에 추가하고 워커를 재시작하세요.</translation>
     </message>
-    <message>
-      <source>Choose a name without %, / and \: a worker could not change or delete this connector.</source>
-      <translation>%, /, \ 가 없는 이름을 고르세요. 그런 이름의 커넥터는 워커가 변경하거나 삭제할 수 없습니다.</translation>
-    </message>
     <message numerus="yes">
       <source>{n} settings need your attention.</source>
       <translation>

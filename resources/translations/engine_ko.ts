@@ -1927,6 +1927,10 @@
   <context>
     <name>kafkalab/engine/cluster/java/rest.py</name>
     <message>
+      <source>Choose a name without %, / and \: a worker could not change or delete this connector.</source>
+      <translation>%, /, \ 가 없는 이름을 고르세요. 그런 이름의 커넥터는 워커가 변경하거나 삭제할 수 없습니다.</translation>
+    </message>
+    <message>
       <source>The workers are still rebalancing. Try again when their group is stable.</source>
       <translation>워커들이 아직 리밸런스 중입니다. 그룹이 안정되면 다시 시도하세요.</translation>
     </message>
@@ -2032,6 +2036,10 @@
       <translation>실행 중인 Connect 워커가 없습니다. 먼저 하나를 시작하세요.</translation>
     </message>
     <message>
+      <source>A connector needs a name.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>The connector {name} was not saved: {reason}</source>
       <translation>커넥터 {name}을(를) 저장하지 못했습니다: {reason}</translation>
     </message>
@@ -2058,6 +2066,14 @@
     <message>
       <source>A port is a number from 0 to {most}.</source>
       <translation>포트는 0부터 {most}까지의 수입니다.</translation>
+    </message>
+    <message>
+      <source>There is no folder {folder} for plug-ins.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
+      <source>Connect cannot load plug-ins from {folder}, because the path has a comma. Move them to a folder without one.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>{program} could not be started: {reason}</source>
@@ -3853,6 +3869,10 @@
     <message>
       <source>Close the consumer before the program ends. After a crash, the group waits for {setting}.</source>
       <translation>프로그램이 끝나기 전에 컨슈머를 닫으세요. 비정상 종료 뒤에는 그룹이 {setting} 동안 기다립니다.</translation>
+    </message>
+    <message>
+      <source>Kafka Streams may stay in its group even after close(). Its tasks then wait for {setting}.</source>
+      <translation type="unfinished" />
     </message>
     <message>
       <source>A fault of the cluster came before. A longer {setting} would outlast it.</source>
