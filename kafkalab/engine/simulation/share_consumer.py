@@ -122,7 +122,7 @@ class SimShareConsumer(SimEpochMember):
     def _epoch_at(self, broker: int, tp: TopicPartition) -> int:
         """Locks end with a leader epoch. Responses do not tell it, so the judge looks into the broker."""
         assert isinstance(self.world, SimCluster), "share consumers need brokers"
-        node = self.world.nodes[broker].node
+        node = self.world.nodes[broker].node if broker in self.world.nodes else None
         partition = None if node is None or node.replica_manager is None else node.replica_manager.partition(tp)
         return -1 if partition is None else partition.leader_epoch
 
