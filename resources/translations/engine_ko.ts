@@ -2037,7 +2037,7 @@
     </message>
     <message>
       <source>A connector needs a name.</source>
-      <translation type="unfinished" />
+      <translation>커넥터에는 이름이 필요합니다.</translation>
     </message>
     <message>
       <source>The connector {name} was not saved: {reason}</source>
@@ -2069,11 +2069,11 @@
     </message>
     <message>
       <source>There is no folder {folder} for plug-ins.</source>
-      <translation type="unfinished" />
+      <translation>플러그인 폴더 {folder}이(가) 없습니다.</translation>
     </message>
     <message>
       <source>Connect cannot load plug-ins from {folder}, because the path has a comma. Move them to a folder without one.</source>
-      <translation type="unfinished" />
+      <translation>경로에 쉼표가 있어 Connect가 {folder}에서 플러그인을 불러올 수 없습니다. 쉼표가 없는 폴더로 옮기세요.</translation>
     </message>
     <message>
       <source>{program} could not be started: {reason}</source>
@@ -3872,7 +3872,7 @@
     </message>
     <message>
       <source>Kafka Streams may stay in its group even after close(). Its tasks then wait for {setting}.</source>
-      <translation type="unfinished" />
+      <translation>Kafka Streams는 close() 뒤에도 그룹에 남을 수 있습니다. 그러면 그 태스크는 {setting} 동안 기다립니다.</translation>
     </message>
     <message>
       <source>A fault of the cluster came before. A longer {setting} would outlast it.</source>
