@@ -2,6 +2,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.*;
 import org.apache.kafka.clients.admin.*;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.*;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
@@ -39,12 +40,18 @@ public class StreamsSettle {
             if (isEven && running.size() == tasks) return (System.nanoTime() - started) / 1e9;
             Thread.sleep(20);
         }
-        throw new IllegalStateException("the instances have not settled");
+        var states = instances.stream().map(one -> one.state() + " " + one.metadataForLocalThreads().stream().mapToInt(thread -> thread.activeTasks().size()).sum());
+        throw new IllegalStateException("the instances have not settled: " + states.toList());
     }
 
     static void measure(String servers, String application, int count, int tasks, String folder) throws Exception {
         try (var admin = Admin.create(Map.<String, Object>of("bootstrap.servers", servers))) {
             admin.createTopics(List.of(new NewTopic(application, tasks / 2, (short) 1))).all().get();
+            // An instance gives up if the coordinator has not heard of its source within two heartbeats.
+            while (!admin.listTopics().names().get().contains(application)) Thread.sleep(20);
+            var ends = new HashMap<TopicPartition, OffsetSpec>();
+            while (ends.size() < tasks / 2) ends.put(new TopicPartition(application, ends.size()), OffsetSpec.latest());
+            admin.listOffsets(ends).all().get();
         }
         var instances = new ArrayList<KafkaStreams>();
         while (instances.size() < count) instances.add(instance(servers, application, folder));
