@@ -205,6 +205,12 @@ class _Planner:
                     text = translatable("{partition}: the earlier copy began at offset {offset}. Older records cannot be added.")
                     self._note(text, partition=partition, offset=bookmark.source_start)
                 start = bookmark.source_end
+                if offsets.stop < start:
+                    text = translatable(
+                        "{partition}: the source ends at offset {end}, but was copied up to {offset}, so it has lost records. "
+                        "Leave the topic out, or delete it at the target."
+                    )
+                    self._plan.problems.append(text.format(partition=partition, end=offsets.stop, offset=start))
             topic.ranges[partition] = range(start, end)
 
     def _add_groups(self, topics: Collection[str]) -> None:

@@ -255,6 +255,15 @@ def test_a_target_that_has_lost_records_is_not_continued(pair):
     assert pair.copy("lost").problems == ["Target: lost-0: The log has lost records, and no longer reaches offset 12."]
 
 
+def test_a_source_that_has_lost_records_is_refused_by_the_plan(pair):
+    pair.numbered("restored", 10)
+    group, partition = pair.plan("restored").bookmark_group, TopicPartition("restored", 0)
+    pair.copy("restored")
+    save_bookmarks(pair.there, group, {partition: load_bookmarks(pair.there, group)[partition]._replace(source_end=12)})
+    with pytest.raises(CopyError, match="restored-0: the source ends at offset 10, but was copied up to 12"):
+        pair.copy("restored")
+
+
 def test_a_cancel_creates_nothing_more(pair):
     pair.numbered("stopped", 1)
     cancel = threading.Event()
