@@ -135,7 +135,7 @@ class ShareLeader:
             return
         if share.error is not None:
             del group.shares[tp]
-            self._levels.forget(share)
+            self._levels.forget(share, is_unused=not group.sessions)
             self._maybe_forget(group_id)
         elif not group.sessions and share.is_idle:
             share.close(ApiError(Errors.SHARE_SESSION_NOT_FOUND))

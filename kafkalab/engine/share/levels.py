@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Final, cast
 
-from kafkalab.engine.common.time import Alarm, Clock
+from kafkalab.engine.common.time import Alarm, Clock, Timer
 from kafkalab.engine.share.window import ACQUIRED, AVAILABLE
 from kafkalab.engine.telemetry.levels import until_sample_ms
 from kafkalab.engine.telemetry.share import RANGES_TOLD_MAX, DeliveryCounts, DeliveryStateName, InFlightKey, InFlightLevel, RangeInFlight
@@ -12,6 +12,9 @@ from kafkalab.engine.telemetry.share import RANGES_TOLD_MAX, DeliveryCounts, Del
 if TYPE_CHECKING:
     from kafkalab.engine.share.partition import SharePartition
     from kafkalab.engine.telemetry.hub import TelemetrySink
+
+LINGER_MS: Final = 2_000
+"""Four rounds of the findings, which read levels only."""
 
 
 class InFlightLevels:
@@ -23,6 +26,7 @@ class InFlightLevels:
         self._sink = sink
         self._changed: dict[SharePartition, None] = {}
         self._timer = Alarm(clock)
+        self._removals: dict[InFlightKey, Timer] = {}
 
     def mark(self, share: SharePartition) -> None:
         """Include the share-partition in the next sample."""
@@ -31,12 +35,25 @@ class InFlightLevels:
             if not self._timer.is_set:
                 self._timer.set(until_sample_ms(self._clock.now_ms()), self._sample)
 
-    def forget(self, share: SharePartition) -> None:
+    def forget(self, share: SharePartition, *, is_unused: bool) -> None:
+        """Remove a share-partition's level. That waits if the last member has just ended with a record's last delivery."""
         self._changed.pop(share, None)
-        self._sink.level(self._key(share), None)
+        key, since_ms = self._key(share), self._clock.wall_ms() - LINGER_MS
+        if is_unused and any(one.is_final and one.cause != "rejected" and one.at_ms > since_ms for one in share.setbacks):
+            self._tell(key, self._level(share))
+            self._removals[key] = self._clock.call_later(LINGER_MS, lambda: self._tell(key, None))
+        else:
+            self._tell(key, None)
 
     def close(self) -> None:
         self._timer.cancel()
+        for key in list(self._removals):
+            self._tell(key, None)
+
+    def _tell(self, key: InFlightKey, level: InFlightLevel | None) -> None:
+        if (removal := self._removals.pop(key, None)) is not None:
+            removal.cancel()
+        self._sink.level(key, level)
 
     def _key(self, share: SharePartition) -> InFlightKey:
         return InFlightKey(self._node_id, share.key.group_id, *share.partition.topic_partition)
@@ -44,21 +61,23 @@ class InFlightLevels:
     def _sample(self) -> None:
         changed, self._changed = self._changed, {}
         for share in changed:
-            ranges = self._ranges(share)
-            level = InFlightLevel(
-                leader_epoch=share.leader_epoch,
-                start_offset=share.window.start_offset,
-                end_offset=share.window.end_offset,
-                lock_duration_ms=share.settings.lock_duration_ms,
-                delivery_limit=share.settings.delivery_limit,
-                ranges=tuple(ranges[:RANGES_TOLD_MAX]),
-                omitted=max(0, len(ranges) - RANGES_TOLD_MAX),
-                counts=DeliveryCounts(**share.counts),
-                setbacks=tuple(share.setbacks),
-                dead_letter_topic=share.settings.dead_letter_topic,
-                dead_letter_error=share.dead_letter_error,
-            )
-            self._sink.level(self._key(share), level)
+            self._tell(self._key(share), self._level(share))
+
+    def _level(self, share: SharePartition) -> InFlightLevel:
+        ranges = self._ranges(share)
+        return InFlightLevel(
+            leader_epoch=share.leader_epoch,
+            start_offset=share.window.start_offset,
+            end_offset=share.window.end_offset,
+            lock_duration_ms=share.settings.lock_duration_ms,
+            delivery_limit=share.settings.delivery_limit,
+            ranges=tuple(ranges[:RANGES_TOLD_MAX]),
+            omitted=max(0, len(ranges) - RANGES_TOLD_MAX),
+            counts=DeliveryCounts(**share.counts),
+            setbacks=tuple(share.setbacks),
+            dead_letter_topic=share.settings.dead_letter_topic or share.settings.ignored_dead_letter_topic,
+            dead_letter_error=share.dead_letter_error,
+        )
 
     def _ranges(self, share: SharePartition) -> list[RangeInFlight]:
         wall_offset_ms = self._clock.wall_ms() - self._clock.now_ms()

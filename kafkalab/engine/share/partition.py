@@ -262,6 +262,8 @@ class SharePartition:
         self.setbacks.append(Setback(at_ms, run.first, run.end - 1, cause, run.delivery_count, run.holder.client_id, is_final))
         if is_final:
             self._move(run, DeliveryState.ARCHIVING if self.settings.dead_letter_topic else DeliveryState.ARCHIVED)
+            if self.settings.ignored_dead_letter_topic:
+                self._note_letters("Dead letters need share.version=2. Run kafka-features.sh upgrade --release-version 4.4.")
         else:
             self._move(run, AVAILABLE)
 
@@ -347,13 +349,16 @@ class SharePartition:
     def _archived(self, runs: list[OffsetRun], written: int, failure: str) -> None:
         """As in Kafka, a record is archived even without its dead letter: it would hold up the whole partition."""
         self._is_archiving = False
+        self._note_letters(failure)
+        self.counts["dead_lettered"] += written
+        for run in runs:
+            self._move(run, DeliveryState.ARCHIVED)
+
+    def _note_letters(self, failure: str) -> None:
         if failure and failure != self.dead_letter_error:
             where = self.partition.topic_partition
             log.warning("share group %s archives records of %s without dead letters: %s", self.key.group_id, where, failure)
         self.dead_letter_error = failure
-        self.counts["dead_lettered"] += written
-        for run in runs:
-            self._move(run, DeliveryState.ARCHIVED)
 
 
 def _refusal(error: Errors) -> ApiError:

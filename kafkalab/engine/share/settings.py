@@ -23,6 +23,7 @@ class DeliverySettings(NamedTuple):
     may_renew: bool = True
     dead_letter_topic: str = ""  # empty if the group has none
     copies_records: bool = False  # whether dead letters have the key and the value
+    ignored_dead_letter_topic: str = ""  # the group's, while share.version is too low for dead letters
 
     @property
     def reset_duration_ms(self) -> int:
@@ -34,6 +35,7 @@ class DeliverySettings(NamedTuple):
 def delivery_settings(config: BrokerConfig, image: MetadataImage, group_id: str) -> DeliverySettings:
     values: dict[str, Any] = group_config_values(config, image.config(CONFIG_GROUP, group_id))
     has_dead_letters = image.features.get("share.version", 0) >= DEAD_LETTERS_FROM
+    topic = values["errors.deadletterqueue.topic.name"]
     return DeliverySettings(
         lock_duration_ms=values["share.record.lock.duration.ms"],
         delivery_limit=values["share.delivery.count.limit"],
@@ -41,6 +43,7 @@ def delivery_settings(config: BrokerConfig, image: MetadataImage, group_id: str)
         offset_reset=values["share.auto.offset.reset"],
         reads_committed=values["share.isolation.level"] == "read_committed",
         may_renew=values["share.renew.acknowledge.enable"],
-        dead_letter_topic=values["errors.deadletterqueue.topic.name"] if has_dead_letters else "",
+        dead_letter_topic=topic if has_dead_letters else "",
+        ignored_dead_letter_topic="" if has_dead_letters else topic,
         copies_records=values["errors.deadletterqueue.copy.record.enable"],
     )

@@ -71,7 +71,7 @@ class InFlightTab(StageView):
             _COLUMNS,
             lambda row: (row.partition, row.offsets.first_offset),
             widths=(160, 150, 190, 150, 100, 110),
-            empty=EmptyState(tr("No record is in flight: the members have acknowledged all that they were given.")),
+            empty=EmptyState(tr("No record is in flight. The leaders report records only while the group has members.")),
         )
         self.panel.activated.connect(
             lambda row: show_records(context, row.partition.topic, row.partition.partition, row.offsets.first_offset)

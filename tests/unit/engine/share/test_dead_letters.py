@@ -10,6 +10,7 @@ from kafkalab.engine.common.acknowledgements import AcknowledgeType
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.protocol.metadata_records import FeatureLevelRecord
 from kafkalab.engine.record.batch import Record, iter_records
+from kafkalab.engine.share.levels import LINGER_MS
 
 if TYPE_CHECKING:
     from tests.unit.engine.share.conftest import ShareWorld
@@ -86,7 +87,7 @@ def test_a_topic_that_cannot_be_used_does_not_hold_up_the_partition(world: Share
 
 
 @pytest.mark.parametrize("world", [{"errors.deadletterqueue.auto.create.topics.enable": "true"}], indirect=True)
-@pytest.mark.parametrize("level", [1, 2])
+@pytest.mark.parametrize("level", [pytest.param(1, marks=pytest.mark.expects_warnings), 2])
 def test_the_topic_is_created_if_the_broker_and_the_feature_level_allow_it(world: ShareWorld, level: int) -> None:
     world.commit(FeatureLevelRecord(name="share.version", feature_level=level))
     world.set(TOPIC, "dlq.t")
@@ -94,3 +95,17 @@ def test_the_topic_is_created_if_the_broker_and_the_feature_level_allow_it(world
     a = world.member("a")
     a.take(), a.take((0, 0, REJECT))
     assert len(letters(world)) == 1 if level == 2 else "dlq.t" not in world.topic_ids
+    assert ("share.version=2" in world.level().dead_letter_error) == (level == 1)
+
+
+@pytest.mark.parametrize("has_successor", [False, True])
+def test_the_level_of_a_last_delivery_outlasts_the_last_member_for_a_moment(world: ShareWorld, has_successor: bool) -> None:
+    world.set("share.delivery.count.limit", "2")
+    world.add(1)
+    a = world.member("a")
+    a.take(), a.take((0, 0, RELEASE)), a.disconnect()
+    assert world.level().setbacks[-1][3:] == ("closed", 2, "client-a", True)
+    if has_successor:
+        world.member("b").take()
+    world.settle(LINGER_MS)
+    assert (world.level() is not None) == has_successor
