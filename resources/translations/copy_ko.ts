@@ -125,6 +125,10 @@
       <translation>{partition}: 이전 복사가 오프셋 {offset}에서 시작했습니다. 더 오래된 레코드는 추가할 수 없습니다.</translation>
     </message>
     <message>
+      <source>{partition}: the source ends at offset {end}, but was copied up to {offset}, so it has lost records. Leave the topic out, or delete it at the target.</source>
+      <translation type="unfinished" />
+    </message>
+    <message>
       <source>The source has no group {name}, or this user may not see it.</source>
       <translation>원본에 {name} 그룹이 없거나 이 사용자가 볼 수 없습니다.</translation>
     </message>

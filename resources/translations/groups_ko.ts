@@ -306,8 +306,8 @@
       <translation>처리 중인 레코드</translation>
     </message>
     <message>
-      <source>No record is in flight: the members have acknowledged all that they were given.</source>
-      <translation>처리 중인 레코드가 없습니다. 멤버들이 받은 레코드에 모두 확인 응답했습니다.</translation>
+      <source>No record is in flight. The leaders report records only while the group has members.</source>
+      <translation type="unfinished" />
     </message>
     <message numerus="yes">
       <source>{n} later ranges are left out</source>
