@@ -126,7 +126,7 @@
     </message>
     <message>
       <source>{partition}: the source ends at offset {end}, but was copied up to {offset}, so it has lost records. Leave the topic out, or delete it at the target.</source>
-      <translation type="unfinished" />
+      <translation>{partition}: 원본은 오프셋 {end}에서 끝나지만 {offset}까지 복사되었으므로, 원본이 레코드를 잃었습니다. 이 토픽을 빼거나 대상에서 삭제하세요.</translation>
     </message>
     <message>
       <source>The source has no group {name}, or this user may not see it.</source>

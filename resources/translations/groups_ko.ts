@@ -307,7 +307,7 @@
     </message>
     <message>
       <source>No record is in flight. The leaders report records only while the group has members.</source>
-      <translation type="unfinished" />
+      <translation>처리 중인 레코드가 없습니다. 리더는 그룹에 멤버가 있는 동안에만 레코드를 보고합니다.</translation>
     </message>
     <message numerus="yes">
       <source>{n} later ranges are left out</source>
