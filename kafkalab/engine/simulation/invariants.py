@@ -98,7 +98,8 @@ class Invariants:
         progress = (raft.epoch, raft.is_leader, raft.high_watermark)
         if progress != seen.raft.progress:
             self._quorum.check(sim, seen.raft, progress)
-            overdue = self._silence.overdue(self.image)
+            # Until a migration has copied the metadata, ZooKeeper's sessions decide which brokers are alive, not the quorum.
+            overdue = None if self.registrations.is_on_zookeeper else self._silence.overdue(self.image)
             if overdue is not None:
                 self._cluster.fail("fenced too late", overdue)
         if image.offset == self._quorum.loader.image.offset and (log := sim.metadata_log) is not None:
