@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import replace
 
 import confluent_kafka as confluent
 import kafka
@@ -65,17 +64,8 @@ def test_a_release_is_named_in_several_ways(text: str, name: str) -> None:
     assert release_named(text).name == name
 
 
-def test_the_newest_release_has_all_that_is_served_but_the_versions_of_the_next() -> None:
-    later = (
-        ApiKey.API_VERSIONS,
-        ApiKey.TXN_OFFSET_COMMIT,
-        ApiKey.DELETE_GROUPS,
-        ApiKey.STREAMS_GROUP_HEARTBEAT,
-        ApiKey.STREAMS_GROUP_DESCRIBE,
-    )
-    known = [spec for spec in served(on_controller=False) if spec.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE]
-    expected = [replace(spec, max_version=spec.max_version - (spec.key in later)) for spec in known]
-    assert list(release_named("4.x").specs.values()) == expected
+def test_the_newest_release_has_all_that_is_served() -> None:
+    assert list(release_named("4.x").specs.values()) == served(on_controller=False)
 
 
 @pytest.mark.parametrize(("text", "nearest"), [("2.4", "2.8"), ("3.10", "3.9"), ("4.5", "4.4"), ("5.x", "4.4"), ("latest", "4.4")])

@@ -8,16 +8,15 @@ from PySide6.QtWidgets import QWidget
 
 from kafkalab.engine.client.features import Feature, describe_features, upgrade_of
 from kafkalab.ui.features.settings.editor import ASK_INTERVAL_S, SettingsEditor
-from kafkalab.ui.features.settings.feature import can_upgrade
 from kafkalab.ui.itemmodels.tables import Column
 from kafkalab.ui.language import tr, translatable
 from kafkalab.ui.model.states import Tone
-from kafkalab.ui.shell.changes.parts import PlainTable
+from kafkalab.ui.shell.changes.parts import PlainTable, padded_row
 from kafkalab.ui.shell.changes.query import Query
 from kafkalab.ui.shell.context import WindowContext
 from kafkalab.ui.widgets.actions import ActionButton
 from kafkalab.ui.widgets.basic import label
-from kafkalab.ui.widgets.boxes import hbox, vbox
+from kafkalab.ui.widgets.boxes import vbox
 
 _FEATURES: Final[tuple[Column[Feature], ...]] = (
     Column(translatable("Feature"), lambda row: row.name, name=True),
@@ -44,7 +43,7 @@ class ClusterSettings(SettingsEditor):
         features = PlainTable(context, tr("Features"), _FEATURES, lambda row: row.name, (260, 120))
         offer, second = QWidget(), QWidget()
         lower = label(tr("This cluster has lower feature levels than a new one."), wrap=True)
-        hbox((lower, 1), ActionButton(context.registry["cluster.upgrade"]), on=offer, margins=8)
+        offer.setLayout(padded_row(lower, ActionButton(context.registry["cluster.upgrade"]), grows=lower))
         vbox(offer, (features, 1), on=second, margins=0, spacing=0)
         offer.hide()
         super().__init__(context, second)
@@ -60,7 +59,7 @@ class ClusterSettings(SettingsEditor):
 
     def _show_features(self, features: list[Feature]) -> None:
         self.features.source.set_rows(features)
-        self.offer.setVisible(bool(upgrade_of(features)) and can_upgrade(self._context))
+        self.offer.setVisible(bool(upgrade_of(features)) and self._context.registry["cluster.upgrade"].isVisible())
 
     def _subject(self) -> None:
         return None

@@ -41,7 +41,9 @@ def ask_to_upgrade(context: WindowContext, order: Order | None) -> None:
             "Nodes and clients keep running, and all records stay."
         )
         tool = ["kafka-features", "upgrade", *(word for name, level in levels.items() for word in ("--feature", f"{name}={level}"))]
-        confirm(context, call("upgrade"), tr("Upgrade"), "\n".join(lines), note=f"▲ {final}", tool=tool)
+        dialog = confirm(context, call("upgrade"), tr("Upgrade"), "\n".join(lines), note=f"▲ {final}", tool=tool)
+        # Qt does not make a dialog taller for a label that wraps.
+        dialog.resize(dialog.width(), dialog.height() + dialog.effect.heightForWidth(dialog.effect.width()) // 2)
 
     if order is not None:
         order.withdraw()

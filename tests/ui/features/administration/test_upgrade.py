@@ -29,6 +29,7 @@ def test_the_offer_says_what_it_brings_and_goes_after_the_upgrade(qapp: QApplica
         dialog = question(live)
         assert "metadata.version 4.3-IV0 → 4.4-IV2" in dialog.effect.text() and "dead-letter queues" in dialog.effect.text()
         assert "cannot be undone" in dialog.note.text()
+        live.wait(lambda: dialog.effect.height() >= dialog.effect.heightForWidth(dialog.effect.width()))
         dialog.submit()
         live.wait(tab.offer.isHidden)
         assert lab.upgrade() == {}
