@@ -142,7 +142,7 @@ def test_the_smoke_test_of_kafka_streams_passes_exactly_once(lab: Lab, tmp_path:
         "state.dir": (tmp_path / "state").as_posix(),
     }
     # Maven has no test classes of Kafka Streams 4.4.0.
-    jars = apache_kafka.classpath(apache_kafka.FOLLOWED_VERSION, "streams-tests")
+    jars = apache_kafka.classpath("4.3.1", "streams-tests")
     file = properties(tmp_path / "streams.properties", settings)
     process = apache_kafka.java_client("org.apache.kafka.streams.tests.StreamsSmokeTest", file, "process", jars=jars)
     # A killed process leaves RocksDB's library in its temporary folder.

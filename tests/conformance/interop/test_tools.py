@@ -226,12 +226,11 @@ def test_features(twins: Twins) -> None:
         apache, ours = twins.each("features", asked, "describe")
         assert supported(ours.out) == supported(apache.out)
     await_voters_known(twins)
-    apache, ours = twins.each("features", AT_BROKERS, "upgrade", "--feature", "share.version=1")
-    assert (apache.code, ours.code) == (0, 1)
-    assert "KafkaLab does not implement it" in ours.everything
     for words in (
         ("downgrade", "--feature", "group.version=0"),
-        ("upgrade", "--metadata", "4.3"),
+        ("downgrade", "--feature", "share.version=1"),
+        ("upgrade", "--feature", "share.version=2"),
+        ("upgrade", "--metadata", "4.4"),
         ("upgrade", "--feature", "kraft.version=1", "--dry-run"),
         ("downgrade", "--feature", "eligible.leader.replicas.version=0"),
         ("upgrade", "--feature", "eligible.leader.replicas.version=1"),

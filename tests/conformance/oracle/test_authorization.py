@@ -36,7 +36,7 @@ def likened(value: Any, field: str = "") -> Any:
     return "an id" if isinstance(value, uuid.UUID) else value
 
 
-# Kafka 4.3 does not take descriptions of topologies.
+# Without a plugin, Kafka does not take descriptions of topologies.
 @pytest.mark.parametrize("case", [one for one in CASES if one.key is not ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE], ids=str)
 def test_answers_are_those_of_apache_kafka(ours: GuardedCluster, apache: GuardedCluster, case: Case) -> None:
     for user in USERS:

@@ -19,7 +19,7 @@ from typing import Final, Self
 
 from kafkalab.engine.cluster.plan.ports import hold_port
 
-FOLLOWED_VERSION: Final = "4.3.1"
+FOLLOWED_VERSION: Final = "4.4.0"
 """The release whose settings and metadata KafkaLab has."""
 VERSION: Final = os.environ.get("KAFKA_VERSION") or FOLLOWED_VERSION
 CLUSTER_ID: Final = "S2Fma2FMYWJCZW5jaG1hcg"
