@@ -18,7 +18,7 @@ from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.coordinator.group.classic import ClassicGroup
 from kafkalab.engine.coordinator.group.epochs.change import Change
-from kafkalab.engine.coordinator.group.epochs.group import GroupT
+from kafkalab.engine.coordinator.group.epochs.group import EpochGroup, GroupT
 from kafkalab.engine.coordinator.group.epochs.member import STATIC_LEFT, MemberT
 from kafkalab.engine.coordinator.group.epochs.settings import GroupSetting
 from kafkalab.engine.coordinator.group.epochs.states import MemberState
@@ -239,7 +239,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
 
         :raises ApiError: when the member is unknown, or its instance id belongs to another member.
         """
-        group = change.group
+        group: EpochGroup[MemberT] = change.group
         if not is_joining:
             return group.member(member_id) if instance_id is None else group.static_member_or_raise(instance_id, member_id)
         previous = group.static_member(instance_id)
