@@ -1541,15 +1541,15 @@
     </message>
     <message>
       <source>Raising the feature levels</source>
-      <translation type="unfinished" />
+      <translation>기능 레벨을 올리는 중</translation>
     </message>
     <message>
       <source>Upgrade the cluster</source>
-      <translation type="unfinished" />
+      <translation>클러스터 업그레이드</translation>
     </message>
     <message>
       <source>Raises the feature levels to those of a new cluster. This cannot be undone.</source>
-      <translation type="unfinished" />
+      <translation>기능 레벨을 새 클러스터의 레벨로 올립니다. 되돌릴 수 없습니다.</translation>
     </message>
     <message>
       <source>KafkaLab is only a client of this cluster. It can change nodes, links and disks only in clusters that it runs itself.</source>
@@ -3222,7 +3222,7 @@
     </message>
     <message>
       <source>The host must be an IP address, a range such as 10.0.0.0/8, or * for all: Kafka does not match host names.</source>
-      <translation type="unfinished" />
+      <translation>호스트는 IP 주소, 10.0.0.0/8 같은 범위, 또는 전체를 뜻하는 *여야 합니다. Kafka는 호스트 이름을 비교하지 않습니다.</translation>
     </message>
     <message>
       <source>Kafka compares hosts as text. Write this one as {host}.</source>

@@ -5,7 +5,7 @@
     <name>kafkalab/records/decoding.py</name>
     <message>
       <source>Not a record that Kafka 4.4 knows: {reason}</source>
-      <translation type="unfinished" />
+      <translation>Kafka 4.4가 아는 레코드가 아닙니다: {reason}</translation>
     </message>
   </context>
   <context>

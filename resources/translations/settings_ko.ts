@@ -25,7 +25,7 @@
     </message>
     <message>
       <source>This cluster has lower feature levels than a new one.</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터의 기능 레벨은 새 클러스터보다 낮습니다.</translation>
     </message>
   </context>
   <context>
@@ -107,7 +107,7 @@
     </message>
     <message>
       <source>Upgrade the cluster…</source>
-      <translation type="unfinished" />
+      <translation>클러스터 업그레이드…</translation>
     </message>
   </context>
   <context>
@@ -164,51 +164,51 @@
     <name>kafkalab/ui/features/settings/upgrade.py</name>
     <message>
       <source>ACLs for ranges of addresses</source>
-      <translation type="unfinished" />
+      <translation>주소 범위에 대한 ACL</translation>
     </message>
     <message>
       <source>removed controllers are unregistered</source>
-      <translation type="unfinished" />
+      <translation>제거된 컨트롤러의 등록 해제</translation>
     </message>
     <message>
       <source>safe elections of leaders outside the ISR</source>
-      <translation type="unfinished" />
+      <translation>ISR 밖에서의 안전한 리더 선출</translation>
     </message>
     <message>
       <source>the consumer protocol of KIP-848</source>
-      <translation type="unfinished" />
+      <translation>KIP-848의 컨슈머 프로토콜</translation>
     </message>
     <message>
       <source>share groups</source>
-      <translation type="unfinished" />
+      <translation>공유 그룹</translation>
     </message>
     <message>
       <source>dead-letter queues</source>
-      <translation type="unfinished" />
+      <translation>데드 레터 큐</translation>
     </message>
     <message>
       <source>streams groups</source>
-      <translation type="unfinished" />
+      <translation>Streams 그룹</translation>
     </message>
     <message>
       <source>a new producer epoch for each transaction</source>
-      <translation type="unfinished" />
+      <translation>트랜잭션마다 새 프로듀서 에포크</translation>
     </message>
     <message>
       <source>Upgrade the cluster</source>
-      <translation type="unfinished" />
+      <translation>클러스터 업그레이드</translation>
     </message>
     <message>
       <source>This cluster has the feature levels of a new one already.</source>
-      <translation type="unfinished" />
+      <translation>이 클러스터의 기능 레벨은 이미 새 클러스터와 같습니다.</translation>
     </message>
     <message>
       <source>This cannot be undone: earlier versions of KafkaLab and of Apache Kafka cannot open the cluster's folder afterwards. Nodes and clients keep running, and all records stay.</source>
-      <translation type="unfinished" />
+      <translation>되돌릴 수 없습니다. 업그레이드하면 이전 버전의 KafkaLab과 Apache Kafka는 이 클러스터의 폴더를 열 수 없습니다. 노드와 클라이언트는 계속 실행되고 모든 레코드는 그대로 남습니다.</translation>
     </message>
     <message>
       <source>Upgrade</source>
-      <translation type="unfinished" />
+      <translation>업그레이드</translation>
     </message>
   </context>
   <context>
