@@ -40,7 +40,9 @@ VIEWS = ("", "--members", "--state")
 READING = [
     *(f"--list {more}" for more in ("", "--state", "--state stable", "--state empty")),  # Kafka finds no group by NotReady.
     *(f"--describe --group {group} {view}" for group in ("running", "stopped", "waiting") for view in VIEWS),
-    *(f"--describe --group {group} {view} --verbose" for group in ("running", "stopped") for view in VIEWS),
+    *(f"--describe --group running {view} --verbose" for view in VIEWS),
+    # Before 4.4, the assignment epoch of an empty group stays behind.
+    *(f"--describe --group stopped {view} --verbose" for view in VIEWS if HAS_DESCRIPTIONS),
     "--describe --all-groups --state",
     "--describe --group absent",
     *(f"--describe --group {group} --topology" for group in ("running", "waiting") if HAS_DESCRIPTIONS),

@@ -13,6 +13,10 @@ from kafkalab.engine.coordinator.group.streams.describe import task_lists
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.telemetry.events import ConsumerProtocolRefused
 from kafkalab.engine.telemetry.levels import GroupKey
+from kafkalab.engine.telemetry.rules import AppliedRule, RuleHit
+from kafkalab.engine.telemetry.wording.voice import Voice
+from kafkalab.engine.why.history import EventHistory
+from kafkalab.engine.why.tracer import Tracer
 from tests.support.clients.stream_thread import StreamThread, statuses, word_count
 from tests.unit.engine.coordinator.consumers import Consumer
 from tests.unit.engine.coordinator.lab import Lab
@@ -320,6 +324,21 @@ def test_restarted_instances_get_the_tasks_whose_stores_they_have() -> None:
         one.join(task_offsets=[{"subtopology_id": "1", "partition": partition, "offset": 7}])
     settle(lab, *threads.values())
     assert all(("1", partition) in one.assigned.active for partition, one in threads.items())
+
+
+def test_why_names_the_rule_that_silenced_a_thread() -> None:
+    lab = ready_lab()
+    joined(lab, "a")
+    hit = {"applied": AppliedRule(1, "drop_request"), "hits": 1, "api": "StreamsGroupHeartbeat", "subject": "g", "held_id": 0}
+    dropped = RuleHit(at_ms=lab.clock.wall_ms() + 5_000, node_id=1, client_id=level(lab).members[0].client_id, **hit)
+    lab.clock.advance(45_000)
+    history = EventHistory()
+    for event in (*lab.sink.events, dropped):
+        history.add(event)
+    tracer = Tracer(history, Voice())
+    assert tracer.rebalances("g", dropped.at_ms, lab.clock.wall_ms())
+    first, second, *_ = tracer.chain().steps
+    assert first.event is dropped and second.headline.endswith("is no longer a member of g")
 
 
 def test_an_older_folder_says_how_to_enable_the_protocol() -> None:
