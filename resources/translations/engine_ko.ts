@@ -3643,7 +3643,7 @@
     </message>
     <message>
       <source>Rules do not apply to {api}. Break the link to the controller instead.</source>
-      <translation type="unfinished" />
+      <translation>{api}에는 규칙이 적용되지 않습니다. 대신 컨트롤러와의 링크를 끊으세요.</translation>
     </message>
     <message>
       <source>Rules do not apply to logins.</source>
