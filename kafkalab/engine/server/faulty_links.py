@@ -44,7 +44,7 @@ CLIENT_ID_MAX: Final = 64
 _FIRST: Final = struct.Struct(">ihhih")
 _PEER_ASKS: Final = frozenset(
     {ApiKey.FETCH, ApiKey.LIST_OFFSETS, ApiKey.OFFSET_FOR_LEADER_EPOCH, ApiKey.WRITE_TXN_MARKERS, ApiKey.ADD_PARTITIONS_TO_TXN}
-    | {*PUSHED, *TO_ELECTED_BROKER, ApiKey.CREATE_TOPICS, ApiKey.PRODUCE}
+    | {*PUSHED, *TO_ELECTED_BROKER, ApiKey.CREATE_TOPICS}
     | {key for key in ApiKey if "SHARE_GROUP_STATE" in key.name}
 )
 _MEMBER: Final = re.compile(r"(?:broker|controller)-(\d+)-[a-z-]+|raft-client-(\d+)")
@@ -54,7 +54,8 @@ _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DE
 def party_of(client_id: str, api_key: int, *, on_controller: bool) -> int:
     """The node that has this client id and begins with this request, or :data:`CLIENTS`."""
     if not on_controller:
-        peer = PEER.fullmatch(client_id) if api_key in _PEER_ASKS or api_key == ApiKey.SASL_HANDSHAKE else None
+        is_letter = api_key == ApiKey.PRODUCE and client_id.endswith("-dead-letters")
+        peer = PEER.fullmatch(client_id) if api_key in _PEER_ASKS or is_letter or api_key == ApiKey.SASL_HANDSHAKE else None
         return CLIENTS if peer is None else int(peer[1])
     member = _MEMBER.fullmatch(client_id)
     if member is None or (api_key in _CLIENT_ASKS and not (member[2] and api_key == ApiKey.API_VERSIONS)):

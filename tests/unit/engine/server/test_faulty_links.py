@@ -507,6 +507,7 @@ def test_a_client_that_calls_itself_like_a_node_is_a_client(run: Callable[[Scena
         ("broker-12-fetcher-0", ApiKey.API_VERSIONS, CLIENTS, CLIENTS),
         ("broker-12-fetcher-0", ApiKey.METADATA, CLIENTS, CLIENTS),
         ("broker-12-fetcher-0", ApiKey.PRODUCE, CLIENTS, CLIENTS),
+        ("broker-12-dead-letters", ApiKey.PRODUCE, 12, 12),
         ("broker-2", ApiKey.FETCH, CLIENTS, CLIENTS),
         ("broker-2-heartbeat", ApiKey.BROKER_HEARTBEAT, CLIENTS, 2),
         ("broker-2-alter-partition", ApiKey.ALTER_PARTITION, 2, 2),
