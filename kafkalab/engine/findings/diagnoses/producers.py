@@ -46,7 +46,7 @@ class ProducerPerRecord(ClientDiagnosis):
         row = seen.row
         if row.api_key == ApiKey.PRODUCE:
             is_only = seen.connection not in self._only and seen.weight == 1 and sum(part.record_count for part in seen.partitions) == 1
-            self._only[seen.connection] = (row.topics[0], seen.id) if is_only else None
+            self._only[seen.connection] = (row.topics[0], seen.id) if is_only and row.topics else None
         elif (only := self._only.pop(seen.connection, None)) is not None and row.cause is ClosingCause.CLIENT:
             topic, request = only
             key = family, _ = family_of(seen.client_id), topic
