@@ -240,6 +240,10 @@ def test_each_api_carries_its_errors_in_its_oldest_and_newest_version(lab: Lab, 
             with lab.add_rule(spec.name, error=error.name) as rule:
                 for version in (oldest, spec.max_version):
                     body = _one_of_each(layout_of_schema(request_schema(api_key, version)))
+                    if api_key is ApiKey.SHARE_FETCH:
+                        body["share_session_epoch"] = 0
+                    elif api_key is ApiKey.SHARE_ACKNOWLEDGE:
+                        client.ask(ApiKey.SHARE_FETCH, version, {"group_id": "x", "member_id": "x", "share_session_epoch": 0})
                     found = {one.code for one in find_errors(api_key, version, client.ask(api_key, version, body))}
                     # Old versions have older names for some errors.
                     assert found == {error} or (found and version < spec.max_version), (error, version)

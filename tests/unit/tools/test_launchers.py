@@ -47,7 +47,7 @@ def test_relative_launchers_move_with_their_program(tmp_path: Path) -> None:
         ("kafkalab top", ["topics"]),
         ("kafkalab serve --brok", ["--brokers"]),
         ("kafkalab topics --if", ["--if-exists", "--if-not-exists"]),
-        ("bin/kafka-cluster.sh ", ["cluster-id", "list-endpoints", "unregister"]),
+        ("bin/kafka-cluster.sh ", ["api-versions", "cluster-id", "list-endpoints", "unregister", "unregister-controller"]),
         ("kafka-features downgrade --un", ["--unsafe"]),
         ("kafka-configs.sh --entity-type 'b", ["broker-loggers", "brokers"]),
         ("kafka-acls.sh --operation=Re", ["--operation=Read"]),

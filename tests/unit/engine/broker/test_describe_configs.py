@@ -52,7 +52,7 @@ def test_a_topic_is_described_in_every_version(version: int) -> None:
     (result,) = describe((TOPIC, "orders"), version=version)
     assert (result.error_code, result.resource_type, result.resource_name) == (Errors.NONE, TOPIC, "orders")
     configs = {config.name: config for config in result.configs}
-    assert len(configs) == 33
+    assert len(configs) == 37
     retention = configs["retention.ms"]
     assert (retention.value, retention.config_source, retention.read_only) == ("5", ConfigSource.TOPIC_CONFIG, False)
     assert [(one.name, one.value, one.source) for one in retention.synonyms] == [
@@ -68,7 +68,7 @@ def test_only_requested_keys_are_returned() -> None:
     (result,) = describe((TOPIC, "orders"), keys=["segment.bytes", "nonsense"], synonyms=False)
     assert [(config.name, config.value, config.synonyms) for config in result.configs] == [("segment.bytes", "1073741824", ())]
     (result,) = describe((TOPIC, "orders"), keys=[])
-    assert len(result.configs) == 33
+    assert len(result.configs) == 37
 
 
 def test_a_broker_returns_its_settings_without_sensitive_values() -> None:
@@ -117,7 +117,7 @@ def test_a_group_setting_has_the_brokers_value_as_default() -> None:
         "read_uncommitted",
         ConfigSource.DEFAULT_CONFIG,
     )
-    assert len(configs) == 17
+    assert len(configs) == 21
 
 
 def test_a_subscription_to_metrics_has_three_settings() -> None:

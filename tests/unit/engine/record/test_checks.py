@@ -159,7 +159,7 @@ def test_a_changed_byte_is_rejected_in_pieces_or_keeps_the_bounds() -> None:
 def test_shapes_match_the_records(codec: Codec) -> None:
     records = [Record(0, TIMESTAMP - index, b"key" if index % 3 else None, b"v" * index if index % 5 else None) for index in range(300)]
     data = build_batch(records, base_offset=70, codec=codec)
-    assert [tuple(shape) for shape in shapes_of(data, 0, read_header(data))] == [
+    assert [shape[:4] for shape in shapes_of(data, 0, read_header(data))] == [
         (record.offset, record.timestamp, -1 if record.key is None else len(record.key), -1 if record.value is None else len(record.value))
         for record in iter_records(data)
     ]
