@@ -64,8 +64,9 @@ oracle-previous: $(STAMPS)/dev
 # Two hours of the cluster's own time.
 simulate: $(STAMPS)/packages
 	$(BIN)/kafkalab simulate --seeds 24 --minutes 5 $(ARGS)
-	for mode in '' '--migration forwards' '--migration back'; do \
-		$(BIN)/kafkalab simulate --zookeeper 3 --seeds 2 --minutes 0.7 --partitions 3 $$mode $(ZOOKEEPER_ARGS) || exit; done
+	for mode in '--zookeeper 3' '--zookeeper 3 --migration forwards' '--zookeeper 3 --migration back' \
+		'--group-protocol streams' '--group-protocol share'; do \
+		$(BIN)/kafkalab simulate --seeds 2 --minutes 0.7 --partitions 3 $$mode $(MODE_ARGS) || exit; done
 
 check: $(STAMPS)/dev
 	$(BIN)/ruff check .
