@@ -13,7 +13,7 @@ from functools import cache
 from typing import Final
 
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.protocol.apis import API_SPECS, ApiKey
+from kafkalab.engine.protocol.apis import API_SPECS, TO_SHARE_COORDINATOR, ApiKey
 
 _COORDINATOR: Final = "NOT_COORDINATOR COORDINATOR_NOT_AVAILABLE COORDINATOR_LOAD_IN_PROGRESS"
 _GROUP: Final = f"{_COORDINATOR} GROUP_AUTHORIZATION_FAILED INVALID_GROUP_ID"
@@ -137,7 +137,7 @@ _ERRORS: Final[Mapping[ApiKey, str]] = {
     ApiKey.SHARE_ACKNOWLEDGE: f"INVALID_RECORD_STATE {_LEADER} UNKNOWN_TOPIC_ID INVALID_REQUEST",
     ApiKey.SHARE_GROUP_DESCRIBE: f"{_GROUP} GROUP_ID_NOT_FOUND TOPIC_AUTHORIZATION_FAILED INVALID_REQUEST",
     **dict.fromkeys(
-        (key for key, spec in API_SPECS.items() if "ShareGroupState" in spec.name),
+        TO_SHARE_COORDINATOR,
         f"{_COORDINATOR} FENCED_STATE_EPOCH FENCED_LEADER_EPOCH UNKNOWN_TOPIC_OR_PARTITION {_CLUSTER} INVALID_REQUEST",
     ),
     ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS: f"{_GROUP} GROUP_ID_NOT_FOUND {_TOPIC} INVALID_REQUEST",

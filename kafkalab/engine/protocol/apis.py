@@ -156,6 +156,8 @@ PUSHED: Final = (ApiKey.LEADER_AND_ISR, ApiKey.STOP_REPLICA, ApiKey.UPDATE_METAD
 ONLY_ON_ZOOKEEPER: Final = (*PUSHED, ApiKey.CONTROLLED_SHUTDOWN)
 TO_ELECTED_BROKER: Final = (ApiKey.CONTROLLED_SHUTDOWN, ApiKey.ALTER_PARTITION, ApiKey.ENVELOPE, ApiKey.ALLOCATE_PRODUCER_IDS)
 """What brokers on ZooKeeper send to the one among them that is the controller."""
+TO_SHARE_COORDINATOR: Final = tuple(key for key in _TABLE if "SHARE_GROUP_STATE" in key.name)
+"""What partition leaders and group coordinators send to a share coordinator."""
 # Kafka 3.9 does not list these on ZooKeeper, or lists them and refuses every request.
 _ONLY_WITH_KRAFT: Final = frozenset(
     {

@@ -34,7 +34,7 @@ from kafkalab.engine.broker.peers import PEER
 from kafkalab.engine.common.time import Clock
 from kafkalab.engine.faults.network import CLIENTS, GIVEN_UP, SYN_FIRST_MS, Chance, LinkFault, LinkFaults, LinkQueue, giving_up_ms
 from kafkalab.engine.log.disk.region import FileRegion
-from kafkalab.engine.protocol.apis import PUSHED, TO_ELECTED_BROKER, ApiKey
+from kafkalab.engine.protocol.apis import PUSHED, TO_ELECTED_BROKER, TO_SHARE_COORDINATOR, ApiKey
 
 log = logging.getLogger(__name__)
 
@@ -44,8 +44,7 @@ CLIENT_ID_MAX: Final = 64
 _FIRST: Final = struct.Struct(">ihhih")
 _PEER_ASKS: Final = frozenset(
     {ApiKey.FETCH, ApiKey.LIST_OFFSETS, ApiKey.OFFSET_FOR_LEADER_EPOCH, ApiKey.WRITE_TXN_MARKERS, ApiKey.ADD_PARTITIONS_TO_TXN}
-    | {*PUSHED, *TO_ELECTED_BROKER, ApiKey.CREATE_TOPICS}
-    | {key for key in ApiKey if "SHARE_GROUP_STATE" in key.name}
+    | {*PUSHED, *TO_ELECTED_BROKER, *TO_SHARE_COORDINATOR, ApiKey.CREATE_TOPICS}
 )
 _MEMBER: Final = re.compile(r"(?:broker|controller)-(\d+)-[a-z-]+|raft-client-(\d+)")
 _CLIENT_ASKS: Final = frozenset({ApiKey.API_VERSIONS, ApiKey.METADATA, ApiKey.DESCRIBE_CLUSTER})
