@@ -49,7 +49,7 @@ class SimShareConsumer(SimEpochMember):
     def __init__(self, *arguments: Any, **more: Any) -> None:
         super().__init__(*arguments, **more)
         self._partitions: set[TopicPartition] = set()
-        self._sessions: dict[int, _SimShareSession] = {}
+        self._share_sessions: dict[int, _SimShareSession] = {}
 
     def _send_heartbeat(self, answered: Callable[[Any], None]) -> None:
         self._ask(
@@ -78,15 +78,15 @@ class SimShareConsumer(SimEpochMember):
         leaders = {self.leader_of(tp) for tp in self._partitions}
         if None in leaders:
             self.refresh()
-        for broker in sorted(one for one in leaders if one is not None and one not in self._sessions):
-            self._sessions[broker] = _SimShareSession()
+        for broker in sorted(one for one in leaders if one is not None and one not in self._share_sessions):
+            self._share_sessions[broker] = _SimShareSession()
             self._send(broker)
 
     def _send(self, broker: int) -> None:
-        session, now_ms = self._sessions[broker], self.clock.now_ms()
+        session, now_ms = self._share_sessions[broker], self.clock.now_ms()
         wanted = {tp for tp in self._partitions if self.leader_of(tp) == broker} | {tp for tp, _ in session.held}
         if not wanted:
-            del self._sessions[broker]
+            del self._share_sessions[broker]
             closing = {"group_id": self.group, "member_id": self.name, "share_session_epoch": -1}
             self.network.send(broker, ApiKey.SHARE_ACKNOWLEDGE, closing, lambda response: None, timeout_ms=REQUEST_TIMEOUT_MS)
             return
@@ -129,9 +129,9 @@ class SimShareConsumer(SimEpochMember):
     def _answered(
         self, broker: int, asked_ms: float, due: list[RecordDelivery], epochs: Mapping[TopicPartition, int], response: Any
     ) -> None:
-        session, now_ms = self._sessions[broker], self.clock.now_ms()
+        session, now_ms = self._share_sessions[broker], self.clock.now_ms()
         if response is None or response.error_code:
-            del self._sessions[broker]
+            del self._share_sessions[broker]
             self.later(BACKOFF_MS, partial(self.refresh, self._open_sessions))
             return
         session.epoch += 1
