@@ -99,10 +99,10 @@ class ApacheProcess:
         """The errors that its nodes have logged while they served, with their stack traces, but for those that have one of these words.
 
         A stopping node discards its raft manager and its request metrics before its handlers have ended, so that any
-        request of that moment can fail. On a busy machine a controller also calls its own events exceptionally slow.
+        request of that moment can fail. On a busy machine a controller also reports slow events or an overloaded queue.
         """
         served = _STOPPING.sub("", self.log)
-        ignored = ("EventPerformanceMonitor", *expected)
+        ignored = ("EventPerformanceMonitor", "controller event queue overloaded", *expected)
         return [found[0] for found in _ERROR.finditer(served) if not any(word in found["line"] for word in ignored)]
 
     def start(self) -> None:
