@@ -146,6 +146,7 @@ class CompactionMachine(RuleBasedStateMachine):
             self.storage,
             first_dirty_offset=to_clean.first_dirty_offset,
             first_uncleanable_offset=to_clean.first_uncleanable_offset,
+            last_stable_offset=stable,
             offset_map=OffsetMap(entries * ENTRY_BYTES, 1.0),
             wall_ms=self.clock.wall_ms(),
             read_bytes=chunk,

@@ -54,7 +54,7 @@ class BatchFilter:
         stats: CleaningStats,
         *,
         first_dirty_offset: int,
-        first_uncleanable_offset: int,
+        last_stable_offset: int,
         now_ms: int,
         delete_retention_ms: int,
     ) -> None:
@@ -63,7 +63,7 @@ class BatchFilter:
         self._record_starts = record_starts
         self._stats = stats
         self._first_dirty_offset = first_dirty_offset
-        self._first_uncleanable_offset = first_uncleanable_offset
+        self._last_stable_offset = last_stable_offset
         self._now_ms = now_ms
         self._delete_retention_ms = delete_retention_ms
         self._producers: dict[int, _LastRecord] = {}
@@ -84,7 +84,7 @@ class BatchFilter:
         else:
             is_obsolete = False
             drops_all = transactions.on_records(header)
-        keeps_empty = self._is_last_of_producer(header) or header.next_offset == self._first_uncleanable_offset
+        keeps_empty = self._is_last_of_producer(header) or header.next_offset == self._last_stable_offset
         if drops_all or not header.record_count:
             self._stats.records_dropped += header.record_count
             if not keeps_empty:

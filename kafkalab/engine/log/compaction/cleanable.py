@@ -25,6 +25,7 @@ class LogToClean:
     """Why that one must not."""
     limit_ends_ms: int
     """When it is older than ``min.compaction.lag.ms``; -1 for another limit."""
+    last_stable_offset: int
     clean_bytes: int
     cleanable_bytes: int
     is_overdue: bool
@@ -78,6 +79,7 @@ def log_to_clean(log: Log, last_stable_offset: int, wall_ms: int) -> LogToClean:
         first_uncleanable_offset=first_uncleanable_offset,
         limit=why if behind else CleanerLimit.ACTIVE_SEGMENT,
         limit_ends_ms=limit_ends_ms,
+        last_stable_offset=last_stable_offset,
         clean_bytes=sum(segment.size for segment in segments_between(inactive, -1, first_dirty_offset)),
         cleanable_bytes=sum(
             segment.size

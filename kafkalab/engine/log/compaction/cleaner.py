@@ -220,6 +220,7 @@ class LogCleaner:
             self._storage,
             first_dirty_offset=min(dirtiest.first_dirty_offset, dirtiest.first_uncleanable_offset),
             first_uncleanable_offset=dirtiest.first_uncleanable_offset,
+            last_stable_offset=dirtiest.last_stable_offset,
             offset_map=OffsetMap(config.dedupe_buffer_bytes, config.load_factor),
             wall_ms=self._clock.wall_ms(),
             read_bytes=config.read_bytes,

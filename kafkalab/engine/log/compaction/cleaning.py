@@ -3,7 +3,7 @@
 First the dirty part is read, and an offset map remembers the latest offset of each key. Then all segments up to its end are copied
 without the records that have a later one with the same key. A batch that loses no record is copied unchanged. A batch that loses
 some is rebuilt with the same offsets, sequence numbers and timestamps. A batch without records is removed, but kept empty if it is
-the last of its producer, which needs the sequence number, or the last of the compacted part, which needs the offset.
+the last of its producer, which needs the sequence number, or the last before the last stable offset, which consumers must reach.
 
 Tombstones and the markers of completed transactions stay until ``delete.retention.ms`` after the first compaction that finds them.
 That time, the delete horizon, is stored in place of the batch's base timestamp (KIP-534).
@@ -67,6 +67,7 @@ class Cleaning:
         *,
         first_dirty_offset: int,
         first_uncleanable_offset: int,
+        last_stable_offset: int,
         offset_map: OffsetMap,
         wall_ms: int,
         read_bytes: int = READ_BYTES,
@@ -90,7 +91,7 @@ class Cleaning:
             self._record_starts,
             self.stats,
             first_dirty_offset=first_dirty_offset,
-            first_uncleanable_offset=first_uncleanable_offset,
+            last_stable_offset=last_stable_offset,
             now_ms=wall_ms,
             delete_retention_ms=log.config.delete_retention_ms,
         )

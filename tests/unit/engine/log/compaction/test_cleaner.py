@@ -217,22 +217,20 @@ def test_tombstones_stay_for_delete_retention(house: House) -> None:
     assert kept.record_count == 1
 
 
-def test_the_end_of_the_compacted_part_stays_as_an_empty_batch(house: House) -> None:
+@pytest.mark.parametrize(("last_stable_offset", "batches"), [(2, [(0, 1), (1, 0), (2, 1)]), (3, [(0, 1), (2, 1)])])
+def test_only_the_batch_before_the_last_stable_offset_stays_empty(
+    house: House, last_stable_offset: int, batches: list[tuple[int, int]]
+) -> None:
     house.configure(delete_retention_ms=0, min_cleanable_dirty_ratio=0.0)
+    house.high_watermark = last_stable_offset
     house.put(("a", "1"))
     house.put(("b", None))
-    house.clean()
-    house.clean()
-    house.configure(min_cleanable_dirty_ratio=0.0)
+    house.log.roll()
     house.put(("c", "1"))
-    house.put(("c", None))
-    house.clean()
-    house.clock.advance(10_000)
-    house.put(("d", "1"))
-    house.put(("d", None))
-    house.clean()
-    last = house.batches()[-1]
-    assert house.log.log_end_offset == last.next_offset
+    house.clock.advance(1000)
+    house.log.first_dirty_offset = 0
+    house.clock.advance(1000)
+    assert [(header.base_offset, header.record_count) for header in house.batches()] == batches
 
 
 # --- producers and transactions -----------------------------------------------------------------------
@@ -863,6 +861,7 @@ def test_a_step_is_small(house: House) -> None:
         house.storage,
         first_dirty_offset=0,
         first_uncleanable_offset=house.log.log_end_offset,
+        last_stable_offset=house.log.log_end_offset,
         offset_map=OffsetMap(10**6, 0.9),
         wall_ms=NOW,
     )
@@ -881,6 +880,7 @@ def test_an_aborted_run_says_so(house: House) -> None:
         house.storage,
         first_dirty_offset=0,
         first_uncleanable_offset=2,
+        last_stable_offset=2,
         offset_map=OffsetMap(10**6, 0.9),
         wall_ms=NOW,
     )
