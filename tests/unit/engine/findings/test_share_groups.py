@@ -50,8 +50,11 @@ def test_a_poison_record_is_found_when_it_ends_the_only_member() -> None:
     with share_lab(lock_ms=60_000) as (lab, join, write):
         ann, bob = join("ann"), join("bob")
         write()
-        for count, member in enumerate((ann, bob), 1):
-            assert member.take(max_records=1, **EXACT) == [(0, 0, count)]
-            member.acknowledge(share_session_epoch=-1)
+        assert ann.take(max_records=1, **EXACT) + bob.take(max_records=1, **EXACT) == [(0, 0, 1), (1, 1, 1)]
+        ann.acknowledge(share_session_epoch=-1)
+        # A record comes back once its release is stored, which the confirmation of a later write shows.
+        assert bob.acknowledge((1, 1, ACCEPT)) is Errors.NONE
+        assert bob.take(max_records=1, **EXACT) == [(0, 0, 2)]
+        bob.acknowledge(share_session_epoch=-1)
         (found,) = wait_for(lambda: lab.findings(kind="poison-record") or None, "the finding")
         assert "offset 0 of jobs-0 after 2 deliveries: bob ended with it" in found.text
