@@ -16,6 +16,10 @@ from tests.simulation.planted import Change, PlantedBug
 
 QUEUE: Final = RunSettings(minutes=0.5, partitions=1, producers=1, members=3, group_protocol="share", kinds=("kill", "elect"))
 """Three members share one partition, whose leader changes."""
+_PRUNED_OFTEN: Final = {
+    "share.coordinator.snapshot.update.records.per.snapshot": "500",
+    "share.coordinator.state.topic.prune.interval.ms": "500",
+}
 
 
 def _confirmed_before_stored() -> Sequence[Change]:
@@ -81,7 +85,7 @@ SHARE_BUGS: Final = (
         _pruned_without_snapshots,
         1,
         frozenset({"delivered again", "unexpected refusal", "not in time"}),
-        replace(QUEUE, config={"share.coordinator.snapshot.update.records.per.snapshot": "500"}),
+        replace(QUEUE, kinds=("kill",), config=_PRUNED_OFTEN),
     ),
     _bug("locks expire together", "all locks of a partition end with the oldest", _locks_expire_together, 1, "two holders"),
     _bug("released counted as done", "the start offset passes records that were released", _released_counted_as_done, 1, "never processed"),

@@ -154,6 +154,8 @@ class SimShareConsumer(SimEpochMember):
                 # A new leader knows nothing of the offsets that the previous one has delivered.
                 if (error := Errors(row.error_code or refusal)) not in _EXPECTED and not (error == refusal == Errors.INVALID_REQUEST):
                     self.unexpected.append(f"{error.name} for {tp} in {self.group}")
+                    # A refusal comes at once, so without a pause the simulated time would hardly advance.
+                    pause_ms = BACKOFF_MS
                 if error in RETRIABLE:
                     self.forget_leader(tp)
                     pause_ms = BACKOFF_MS
