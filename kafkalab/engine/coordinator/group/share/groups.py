@@ -168,6 +168,9 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
         """
         change = self._open(group_id, 0)
         _reserve(change.group)
+        if UNSET in offsets.values():
+            # In the same epoch, the share coordinator would take it for a repetition of the first initialization.
+            self._next_epoch(change)
         self._initialize(states, change, offsets, outcome)
 
     def _initialize(self, states: ShareStateClient, change: Change[ShareGroup], offsets: Mapping[Place, int], outcome: Outcome) -> None:
