@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any, Final
 
 from kafkalab.engine.client.group_descriptions import partitions_in
 from kafkalab.engine.client.groups import Committed
-from kafkalab.engine.client.metadata import by_topic
-from kafkalab.engine.client.partition_requests import by_partition, error_of
+from kafkalab.engine.client.partition_requests import error_of
+from kafkalab.engine.client.share_offsets import alter_start_offsets, describe_start_offsets
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.protocol.apis import ApiKey
@@ -32,7 +32,7 @@ from kafkalab.tools.group_tools.tool import STOP_MEMBERS, Row
 from kafkalab.tools.operations.lookups import known
 
 if TYPE_CHECKING:
-    from kafkalab.engine.protocol.messages import AlterShareGroupOffsetsRequest, ShareGroupDescribeResponse
+    from kafkalab.engine.protocol.messages import ShareGroupDescribeResponse
 
 _TARGETS: Final = [one for one in ALL_TARGETS if one.name not in ("by-duration", "shift-by")]
 _MEMBER_COLUMNS: Final = "GROUP:15+, CONSUMER-ID:15+, HOST:15+, CLIENT-ID:15+, #PARTITIONS:12, MEMBER-EPOCH:13?, ASSIGNMENT:0"
@@ -51,11 +51,10 @@ class _ShareGroups(NewerGroupTool):
         return obstacle if obstacle is None or obstacle.error else refusal(Errors.GROUP_ID_NOT_FOUND, obstacle.message, hint=obstacle.hint)
 
     def _offsets(self, group: str) -> dict[TopicPartition, Any]:
-        response = self.ask(
-            group, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": group, "topics": None}]}, lambda one: one.groups
-        )
+        with self.asking(group, ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS):
+            described = describe_start_offsets(self.client, group)
         offsets = {}
-        for partition, one in by_partition(response.groups[0].topics, "topic_name").items():
+        for partition, one in described.items():
             if error := error_of(one):
                 self.call.hint(f"{partition} is left out: {as_tool_error(error).message}")
             else:
@@ -108,9 +107,8 @@ class _ShareGroups(NewerGroupTool):
         starts = {partition: Committed(one.start_offset) for partition, one in before.items() if one.start_offset >= 0}
         offsets = RequestedReset(self).offsets(group, named_partitions(self.client, topics) if topics else before, starts)
         if self.call.has("execute"):
-            rows = ((one, {"partition_index": one.partition, "start_offset": offset}) for one, offset in offsets.items())
-            body: AlterShareGroupOffsetsRequest.Body = {"group_id": group, "topics": by_topic(rows, "topic_name")}
-            self.ask(group, ApiKey.ALTER_SHARE_GROUP_OFFSETS, body, lambda one: [one, *by_partition(one.responses, "topic_name").values()])
+            with self.asking(group, ApiKey.ALTER_SHARE_GROUP_OFFSETS):
+                alter_start_offsets(self.client, group, offsets)
         print_resets(self, {group: offsets} if offsets else {})
 
     def delete_offsets(self) -> None:

@@ -63,6 +63,14 @@
       <translation>{partitions} 파티션의 할당이 해제됩니다.</translation>
     </message>
     <message>
+      <source>Its members then begin where share.auto.offset.reset says. No records are deleted. This cannot be undone.</source>
+      <translation>그러면 멤버는 share.auto.offset.reset이 정하는 곳에서 시작합니다. 레코드는 삭제되지 않습니다. 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+      <source>Delete group</source>
+      <translation>그룹 삭제</translation>
+    </message>
+    <message>
       <source>Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.</source>
       <translation>이후 컨슈머는 auto.offset.reset에 따라 시작합니다. 레코드는 삭제되지 않으며, 실행 취소로 오프셋을 복원할 수 있습니다.</translation>
     </message>
@@ -71,10 +79,6 @@
       <translation>
         <numerusform>{group} 그룹과 커밋된 오프셋 {n}개를 삭제합니다.</numerusform>
       </translation>
-    </message>
-    <message>
-      <source>Delete group</source>
-      <translation>그룹 삭제</translation>
     </message>
     <message>
       <source>Saved to {path}</source>
@@ -168,8 +172,8 @@
       <translation>먼저 그룹을 선택하세요.</translation>
     </message>
     <message>
-      <source>This is for consumer groups. kafka-share-groups.sh manages a share group.</source>
-      <translation>컨슈머 그룹을 위한 기능입니다. 공유 그룹은 kafka-share-groups.sh로 관리합니다.</translation>
+      <source>Kafka has no request that removes a member of a share group.</source>
+      <translation>Kafka에는 공유 그룹의 멤버를 제거하는 요청이 없습니다.</translation>
     </message>
     <message>
       <source>The group has no members.</source>
@@ -474,6 +478,10 @@
     <message>
       <source>High watermark</source>
       <translation>하이 워터마크</translation>
+    </message>
+    <message>
+      <source>Start offset</source>
+      <translation>시작 오프셋</translation>
     </message>
     <message>
       <source>Offsets</source>

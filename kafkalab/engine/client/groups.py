@@ -12,6 +12,7 @@ from kafkalab.engine.client.errors import BrokerError, ClientError
 from kafkalab.engine.client.group_descriptions import describe_group
 from kafkalab.engine.client.metadata import by_topic
 from kafkalab.engine.client.partition_requests import HasErrorCode, by_partition, checked
+from kafkalab.engine.client.share_offsets import NO_START_OFFSET, alter_start_offsets, describe_start_offsets, is_share_group
 from kafkalab.engine.common.errors import Errors
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -87,6 +88,25 @@ def set_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition
         commit_offsets(client, group, {partition: one for partition, one in offsets.items() if one is not None})
         if deleted := [partition for partition, one in offsets.items() if one is None]:
             client.retry(lambda: [checked(one) for one in delete_offsets(client, group, deleted).values()])
+
+
+def positions(client: KafkaClient, group: str) -> dict[TopicPartition, Committed]:
+    """The committed offsets of a group, or the start offsets of a share group."""
+    if not is_share_group(client, group):
+        return committed_offsets(client, group)
+    described = describe_start_offsets(client, group)
+    return {partition: Committed(one.start_offset) for partition, one in described.items() if checked(one).start_offset >= 0}
+
+
+def set_positions(client: KafkaClient, group: str, offsets: Mapping[TopicPartition, Committed | None]) -> None:
+    """As :func:`set_offsets`, and for a share group its start offsets, which have no metadata."""
+    if not is_share_group(client, group):
+        set_offsets(client, group, offsets)
+        return
+    client.retry(lambda: [client.partition(partition) for partition in offsets])
+    starts = {partition: NO_START_OFFSET if one is None else one.offset for partition, one in offsets.items()}
+    with _explained(group):
+        alter_start_offsets(client, group, starts)
 
 
 def members_of(client: KafkaClient, group: str) -> list[MemberNames]:

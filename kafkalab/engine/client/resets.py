@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import ClientError
-from kafkalab.engine.client.groups import Committed, committed_offsets
+from kafkalab.engine.client.groups import Committed, positions
 from kafkalab.engine.client.offsets import list_offsets, log_ranges, partitions_of
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.common.texts import translatable
@@ -44,7 +44,7 @@ def plan_reset(
     client: KafkaClient, group: str, target: Target, topic: str | None = None, numbers: Collection[int] = ()
 ) -> list[OffsetChange]:
     """What a reset would change: in some or all partitions of a topic, or wherever the group has offsets."""
-    committed = committed_offsets(client, group)
+    committed = positions(client, group)
     partitions: Collection[TopicPartition] = target.offsets or committed
     if topic is not None:
         partitions = [TopicPartition(topic, number) for number in numbers] or partitions_of(client, topic)

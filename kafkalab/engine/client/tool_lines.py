@@ -84,5 +84,10 @@ def reset_from_file(group: str, path: str) -> list[str]:
     return _reset(group, "--from-file", path)
 
 
+def for_share_group(words: Sequence[str]) -> list[str]:
+    """The same change with the tool for share groups; empty if that tool has no option for it."""
+    return [] if {"--shift-by", "--by-duration"}.intersection(words) else ["kafka-share-groups", *words[1:]]
+
+
 def _reset(group: str, *words: str) -> list[str]:
     return ["kafka-consumer-groups", "--group", group, "--reset-offsets", *words, "--execute"]

@@ -127,9 +127,9 @@ class WireCommands:
     ) -> dict[str, int]:
         """Reset a group in a topic, or wherever it has offsets, to one of five kinds of places, and return the new offsets.
 
-        An offset outside a log becomes its nearest end. ``dry_run`` changes nothing.
+        An offset outside a log becomes its nearest end. ``dry_run`` changes nothing. A share group gets new start offsets.
         """
-        from kafkalab.engine.client.groups import Committed, set_offsets
+        from kafkalab.engine.client.groups import Committed, set_positions
         from kafkalab.engine.client.resets import Target, plan_reset
 
         if seconds_ago is not None and not abs(seconds_ago) <= SECONDS_AGO_MAX:
@@ -142,20 +142,20 @@ class WireCommands:
         with self._admin.session(translatable("Resetting group {group!r}").format(group=group), timeout) as client:
             changes = plan_reset(client, group, targets[0], topic)
             if not dry_run:
-                set_offsets(client, group, {change.partition: Committed(change.new) for change in changes})
+                set_positions(client, group, {change.partition: Committed(change.new) for change in changes})
         return {str(change.partition): change.new for change in changes}
 
     @command("Set offsets of {group}", title="Set offsets", tip="Commits or deletes single offsets of a group without members.", menu=GROUP)
     def set_offsets(self, group: str, offsets: Settings, *, timeout: float = TIMEOUT_S) -> None:
         """Commit exactly these offsets: ``{"orders-0": 500}``. None deletes one, and a pair is an offset with its metadata."""
-        from kafkalab.engine.client.groups import Committed, set_offsets
+        from kafkalab.engine.client.groups import Committed, set_positions
 
         def read(value: Any) -> Committed | None:
             offset, metadata = value if isinstance(value, tuple | list) else (value, "")
             return None if offset is None else Committed(_natural(offset), str(metadata))
 
         with self._admin.session(translatable("Setting offsets of group {group!r}").format(group=group), timeout) as client:
-            set_offsets(client, group, _by_partition(offsets, read, "500"))
+            set_positions(client, group, _by_partition(offsets, read, "500"))
 
     @command(
         "Remove members of {group}",

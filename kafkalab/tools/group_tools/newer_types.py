@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar
 
@@ -50,10 +51,16 @@ class NewerGroupTool(GroupTool):
 
     def ask(self, group: str, api_key: Api[BodyT, DecodedT], body: BodyFor[BodyT], results: Results[DecodedT] = itself) -> DecodedT:
         """The response of a group's coordinator."""
+        with self.asking(group, api_key):
+            return ask_coordinator(self.client, group, api_key, body, results)
+
+    @contextmanager
+    def asking(self, group: str, api_key: Api[Any, Any]) -> Iterator[None]:
+        """Turn the failure of a request about a group into the tool's error."""
         if self.lack:
             raise refusal(Errors.UNSUPPORTED_VERSION, f"The node does not support {api_key.name}", hint=self.lack)
         try:
-            return ask_coordinator(self.client, group, api_key, body, results)
+            yield
         except ClientError as e:
             raise self.explain(group, e) from e
 

@@ -97,7 +97,7 @@ def test_the_pages_of_a_real_share_group_rewind(qapp: QApplication, tmp_path: Pa
             ]
             assert "1 accepted · 1 released" in tab.counts.text() and not obstacles(tab)
             window.context.registry.refresh()
-            assert not window.context.registry["groups.reset"].isEnabled()
+            assert not window.context.registry["groups.remove_members"].isEnabled()
             judge.watch()
             window.history.take_checkpoint()
             ann.acknowledge((0, 1, AcknowledgeType.ACCEPT))

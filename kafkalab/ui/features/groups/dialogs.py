@@ -48,6 +48,17 @@ def committed_offsets(group: Group) -> dict[str, tuple[int, str]]:
 def ask_to_delete(context: WindowContext, group: Group) -> None:
     """Open the dialog that deletes a group."""
     name, offsets = group.group_id, committed_offsets(group)
+    if group.is_share_type:
+        # Offsets that are set for an unknown group make a consumer group, so Undo cannot bring this one back.
+        note = tr("Its members then begin where share.auto.offset.reset says. No records are deleted. This cannot be undone.")
+        confirm(
+            context,
+            call("delete_group", name),
+            tr("Delete group"),
+            note=note,
+            tool=tool_lines.for_share_group(tool_lines.delete_group(name)),
+        )
+        return
     note = tr("Its consumers then begin where auto.offset.reset says. No records are deleted, and Undo restores the offsets.")
     undo = call("set_offsets", name, offsets) if offsets else None
     effect = trn(

@@ -99,10 +99,10 @@ class _GroupActions:
         context = self._context
         on, reset = [LinkKind.GROUP], partial(context.show_field, GROUP, "offsets")
         commands = ["reset_offsets", "set_offsets"]
-        add_change(context, Action("groups.reset", tr("Reset offsets…"), reset, on=on, commands=commands, why_not=self._why_no_commits))
+        add_change(context, Action("groups.reset", tr("Reset offsets…"), reset, on=on, commands=commands, why_not=self._why_no_group))
         tip = tr("Saves the committed offsets as a CSV file, to which the group can be reset later.")
         context.registry.add(
-            Action("groups.export", tr("Export offsets…"), self._export, menu="Group", on=on, tip=tip, why_not=self._why_no_commits)
+            Action("groups.export", tr("Export offsets…"), self._export, menu="Group", on=on, tip=tip, why_not=self._why_no_group)
         )
         for name, text, run, command, why_not in (
             ("groups.remove_members", tr("Remove members…"), self._remove_members, "remove_members", self._why_no_members),
@@ -120,12 +120,10 @@ class _GroupActions:
     def _why_no_group(self) -> str:
         return "" if self._group() else tr("Select a group first.")
 
-    def _why_no_commits(self) -> str:
-        is_shared = (group := self._group()) is not None and group.is_share_type
-        return tr("This is for consumer groups. kafka-share-groups.sh manages a share group.") if is_shared else self._why_no_group()
-
     def _why_no_members(self) -> str:
-        return tr("The group has no members.") if (group := self._group()) and not group.members else self._why_no_commits()
+        if (group := self._group()) and group.is_share_type:
+            return tr("Kafka has no request that removes a member of a share group.")
+        return tr("The group has no members.") if group and not group.members else self._why_no_group()
 
     def _why_no_deletion(self) -> str:
         return tr("A group can be deleted once it has no members.") if (group := self._group()) and group.members else self._why_no_group()

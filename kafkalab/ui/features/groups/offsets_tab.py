@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from PySide6.QtCore import QModelIndex
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
+from kafkalab.engine.client import tool_lines
 from kafkalab.engine.client.resets import OffsetChange
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.records.times import format_time
@@ -85,9 +86,10 @@ _COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
         mono=True,
         tone=lambda _: Tone.MUTED,
     ),
+    Column(translatable("Start offset"), lambda row: format_offset(row.committed), lambda row: row.committed, mono=True),
 )
-_OF_RESETS: Final = (2, 3)
-"""The columns that a share group lacks."""
+_COMMITTED, _START_OFFSET = 1, 7
+"""A share group has the second of these columns in place of the first."""
 
 
 class OffsetsTab(StageView):
@@ -111,7 +113,8 @@ class OffsetsTab(StageView):
         self.setFocusProxy(self.form)
         self.status = StatusLine()
         self.button = QPushButton()
-        self.table = PlainTable(context, tr("Offsets"), _COLUMNS, lambda row: row.partition, (170, 110, 120, 100, 100, 100, 130))
+        self.table = PlainTable(context, tr("Offsets"), _COLUMNS, lambda row: row.partition, (170, 110, 120, 100, 100, 100, 130, 110))
+        self.table.horizontalHeader().moveSection(_START_OFFSET, _COMMITTED)
         self.table.horizontalHeader().setStretchLastSection(False)
         self.tool_line = ToolLine(context)
         column = stage_column(self)
@@ -140,9 +143,8 @@ class OffsetsTab(StageView):
         super().refresh()
         group = self._chosen()
         is_shared = group is not None and group.is_share_type
-        self.form.setVisible(not is_shared)
-        for column in _OF_RESETS:
-            self.table.setColumnHidden(column, is_shared)
+        self.table.setColumnHidden(_COMMITTED, is_shared)
+        self.table.setColumnHidden(_START_OFFSET, not is_shared)
         self.form.offer(
             sorted(group.partitions) if group else (),
             sorted(name for name, one in self._context.cluster.topics.items() if not one.internal),
@@ -179,10 +181,11 @@ class OffsetsTab(StageView):
         locked = why_read_only(self._context.cluster.attachment) or self._context.gateway.why_not()
         rows = [OffsetRow(one.partition, one.old.offset if one.old else -1, one.new, one.log) for one in self._changes]
         self.table.source.set_rows(rows or (self._present_rows(group) if group else []))
-        self.tool_line.show_tool(self._reset.tool if self._reset else ())
+        tool = self._reset.tool if self._reset else []
+        self.tool_line.show_tool(tool_lines.for_share_group(tool) if tool and group and group.is_share_type else tool)
         # Until a reset is chosen, a small screen needs the room for the lanes.
         self._button_row.setVisible(bool(self._reset or self._problem or self._done or not group))
-        self._tool_row.setVisible(self._reset is not None)
+        self._tool_row.setVisible(bool(self.tool_line.words()))
         self.form.setEnabled(not is_waiting and not self._context.is_past)
         self.button.setText(tr("Stop waiting") if is_waiting else tr("Reset once it is empty") if members else tr("Reset offsets"))
         self.button.setEnabled(is_waiting or (bool(rows) and not locked and not self._is_resetting))
@@ -225,8 +228,6 @@ class OffsetsTab(StageView):
             ),
         )
         group = context.cluster.groups.get(self._group_id)
-        if group and group.is_share_type:
-            return
         if group and not group.members and (place := group.partitions.get(row.partition)) and not why_read_only(context.cluster.attachment):
             asked, undo = (
                 call("set_offsets", group.group_id, {str(row.partition): one}) for one in (None, (place.committed, place.metadata))

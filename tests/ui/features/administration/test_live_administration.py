@@ -15,6 +15,8 @@ from PySide6.QtWidgets import QApplication, QDialog, QTableView, QWidget
 
 from kafkalab import Lab
 from kafkalab.engine.client.configs import describe_topic
+from kafkalab.engine.client.groups import positions
+from kafkalab.engine.client.share_offsets import alter_start_offsets
 from kafkalab.engine.common.ids import TopicPartition
 from kafkalab.engine.record.batch import Record
 from kafkalab.ui.features.groups.dialogs import RemoveMembersDialog
@@ -249,6 +251,32 @@ def test_reset_a_group_by_two_hours(live: LiveWindow) -> None:
     live.wait(lambda: group.lag == 40 and 1.5 * HOUR_MS <= group.lag_ms < 2 * HOUR_MS)
     live.context.undo.undo()
     live.wait(lambda: {(one.committed, one.metadata) for one in group.partitions.values()} == {(50, "note"), (45, "")})
+
+
+def test_a_share_group_is_reset_like_another_and_its_deletion_is_final(live: LiveWindow) -> None:
+    def starts() -> dict[str, int]:
+        with client_of(live.lab) as client:
+            return {str(partition): one.offset for partition, one in positions(client, "cooks").items()}
+
+    with client_of(live.lab) as client:
+        alter_start_offsets(client, "cooks", {TopicPartition("orders", 0): 50})
+    tab = two_clicks(live, GROUP, "cooks", "offsets")
+    live.wait(lambda: not tab.table.isColumnHidden(7) and cells(tab.table, 0, 7) == [("orders-0", "50")])
+    tab.form.scope.setCurrentText("orders")
+    tab.form.kinds["earliest"].click()
+    live.wait(tab.button.isEnabled)
+    assert "kafka-share-groups" in tab.tool_line.words() and tab.table.isColumnHidden(1)
+    tab.button.click()
+    live.wait(lambda: "cooks was reset · 50 records are read again" in tab.status.whole_text())
+    assert starts() == {"orders-0": 0, "orders-1": 0}
+    live.context.undo.undo()
+    live.wait(lambda: starts() == {"orders-0": 50})
+    assert live.lab.reset_offsets("cooks", shift=-8) == starts() == {"orders-0": 42}
+    live.trigger("groups.delete")
+    deletion = dialog(live, ConfirmDialog)
+    assert deletion.undo() is None
+    deletion.submit()
+    live.wait(lambda: "cooks" not in live.context.cluster.groups)
 
 
 def test_a_reset_waits_for_the_last_member_and_a_deletion_is_undone(live: LiveWindow, tmp_path: Path) -> None:
