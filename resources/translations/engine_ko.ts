@@ -5537,6 +5537,10 @@
       <source>{setting} set (the value is hidden)</source>
       <translation>{setting} 설정됨(값은 숨김)</translation>
     </message>
+    <message>
+      <source>feature levels of the cluster set</source>
+      <translation>클러스터의 기능 레벨 설정됨</translation>
+    </message>
   </context>
   <context>
     <name>kafkalab/engine/telemetry/wording/voice.py</name>

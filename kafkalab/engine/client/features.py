@@ -9,8 +9,7 @@ from kafkalab.engine.client.client import KafkaClient
 from kafkalab.engine.client.errors import BrokerError, check
 from kafkalab.engine.client.quorum import ask_controller, upgrade_body
 from kafkalab.engine.common.errors import Errors
-from kafkalab.engine.common.features import METADATA_VERSION_FEATURE, levels_to_raise
-from kafkalab.engine.common.metadata_versions import metadata_version
+from kafkalab.engine.common.features import level_text, levels_to_raise
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.version import __version__
 
@@ -29,10 +28,8 @@ class Feature(NamedTuple):
     level: int
 
     def text(self, level: int) -> str:
-        """A level as Kafka writes it: that of the metadata has the name of a release."""
-        if self.name != METADATA_VERSION_FEATURE:
-            return str(level)
-        return version.name if (version := metadata_version(level)) else f"UNKNOWN {level}"
+        """A level as Kafka writes it."""
+        return level_text(self.name, level)
 
 
 def features_of(response: ApiVersionsResponse) -> list[Feature]:

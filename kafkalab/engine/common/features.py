@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from types import MappingProxyType
 from typing import Final
 
-from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS
+from kafkalab.engine.common.metadata_versions import METADATA_VERSIONS, metadata_version
 
 KRAFT_VERSION_FEATURE: Final = "kraft.version"
 METADATA_VERSION_FEATURE: Final = "metadata.version"
@@ -74,6 +74,13 @@ def levels_to_raise(levels: Mapping[str, int]) -> dict[str, int]:
     """The features that a new cluster has at a higher level, with that level. Others depend on metadata.version, so it is the first."""
     names = sorted(FINALIZED_AT_FIRST, key=lambda name: name != METADATA_VERSION_FEATURE)
     return {name: FINALIZED_AT_FIRST[name] for name in names if levels.get(name, 0) < FINALIZED_AT_FIRST[name]}
+
+
+def level_text(feature: str, level: int) -> str:
+    """A level as Kafka writes it: that of the metadata has the name of a release."""
+    if feature != METADATA_VERSION_FEATURE:
+        return str(level)
+    return version.name if (version := metadata_version(level)) else f"UNKNOWN {level}"
 
 
 def upgrade_command(levels: Mapping[str, int], address: str | None = None) -> str:

@@ -33,6 +33,8 @@ class Plan(Generic[BodyT]):
     """The causes for single partitions, where they differ."""
     fence_cause: str = ""
     silent_ms: float = 0.0
+    feature_levels: Mapping[str, int] = field(default_factory=dict)
+    """The levels that a client has asked for, as opposed to those with which a cluster begins."""
     on_committed: Callable[[int], None] | None = None
     """Called with the offset of the last record, before the response is sent."""
 

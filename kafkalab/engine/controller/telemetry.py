@@ -30,6 +30,7 @@ from kafkalab.engine.telemetry.events import (
     BrokerFenced,
     BrokerRegistered,
     BrokerUnfenced,
+    FeatureLevelsSet,
     PartitionChanged,
     PartitionsAdded,
     ReassignmentChanged,
@@ -113,6 +114,8 @@ class ControllerTelemetry:
         # The settings with which a cluster or a topic begins are no change.
         if not delta.created_topics and not delta.changed_features:
             self._tell_settings(plan, at_ms)
+        if plan.feature_levels:
+            self._sink.emit(FeatureLevelsSet(at_ms=at_ms, node_id=self._node_id, levels=tuple(sorted(plan.feature_levels.items()))))
         self._tell_partitions(delta, image, plan, touched, at_ms)
         self._add_configured(delta, image, touched)
         for topic_id in touched:

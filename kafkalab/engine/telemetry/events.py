@@ -207,6 +207,13 @@ class SettingsChanged(Event):
     changes: tuple[SettingChange, ...]
 
 
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
+class FeatureLevelsSet(Event):
+    """A client upgraded or downgraded features of the cluster."""
+
+    levels: tuple[tuple[str, int], ...]
+
+
 # --- replicas ----------------------------------------------------------------------------------
 
 

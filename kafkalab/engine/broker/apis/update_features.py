@@ -97,7 +97,7 @@ def _plan(version: int, controller: QuorumController, request: UpdateFeaturesReq
     for raise_level in raises:
         # Only now, because every other update has been validated.
         raise_level()
-    return Plan(response=response, records=records)
+    return Plan(response=response, records=records, feature_levels={name: proposed[name] for name in updates})
 
 
 def _check(controller: QuorumController, name: str, level: int, upgrade_type: UpgradeType) -> None:

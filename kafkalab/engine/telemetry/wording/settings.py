@@ -1,9 +1,10 @@
-"""The words for changes of settings."""
+"""The words for changes of settings and of feature levels."""
 
 from __future__ import annotations
 
 from typing import Final
 
+from kafkalab.engine.common.features import level_text
 from kafkalab.engine.common.texts import translatable
 from kafkalab.engine.telemetry import events as ev
 from kafkalab.engine.telemetry.wording.voice import Voice, Wording, Wordings, Words
@@ -35,4 +36,8 @@ def _change(change: ev.SettingChange, say: Voice) -> str:
     return f"{change.name}={change.value[:VALUE_LENGTH_MAX]}{'…' if len(change.value) > VALUE_LENGTH_MAX else ''}"
 
 
-WORDINGS: Final[Wordings] = {ev.SettingsChanged: Wording(_settings_changed)}
+def _feature_levels_set(event: ev.FeatureLevelsSet, say: Voice) -> Words:
+    return Words(say.tr("feature levels of the cluster set"), *(f"{name}={level_text(name, level)}" for name, level in event.levels))
+
+
+WORDINGS: Final[Wordings] = {ev.SettingsChanged: Wording(_settings_changed), ev.FeatureLevelsSet: Wording(_feature_levels_set)}

@@ -32,6 +32,7 @@ class PartitionNarrator:
             ev.TopicCreationFailed: self._topic_creation_failed,
             ev.TopicDeleted: self._topic_deleted,
             ev.SettingsChanged: self._settings_changed,
+            ev.FeatureLevelsSet: self._feature_levels_set,
             ev.PartitionsAdded: self._partitions_added,
             ev.ReassignmentChanged: self._reassignment_changed,
             ev.FirstWriteAcknowledged: self._first_write,
@@ -63,6 +64,9 @@ class PartitionNarrator:
         else:
             link = Link.topic(event.name) if event.kind == "topic" else Link.group(event.name) if event.kind == "group" else Link.cluster()
         self._timeline.tell(event, "✓", Tone.TEXT, link)
+
+    def _feature_levels_set(self, event: ev.FeatureLevelsSet) -> None:
+        self._timeline.tell(event, "✓", Tone.TEXT, Link.cluster())
 
     def _partitions_added(self, event: ev.PartitionsAdded) -> None:
         self._timeline.tell(event, "✓", Tone.TEXT, Link.topic(event.topic))

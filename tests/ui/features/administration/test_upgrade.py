@@ -33,3 +33,4 @@ def test_the_offer_says_what_it_brings_and_goes_after_the_upgrade(qapp: QApplica
         dialog.submit()
         live.wait(tab.offer.isHidden)
         assert lab.upgrade() == {}
+        live.wait(lambda: any("metadata.version=4.4-IV2" in row.detail for row in live.context.cluster.timeline))
