@@ -66,6 +66,7 @@ def sample(kind: type[ev.Event], text: str = "word", **given: Any) -> Any:
         "tuple[OffsetMove, ...]": (ev.OffsetMove(text, 0, 2, 1),),
         "tuple[MemberStep, ...]": (MemberStep(text, "gone"),),
         "tuple[tuple[str, str], ...]": ((text, text),),
+        "tuple[tuple[str, int], ...]": ((text, 1),),
     }
     return kind(**{field.name: values.get(str(field.type), text) for field in dataclasses.fields(kind)} | given)
 
