@@ -170,9 +170,13 @@ def test_verifiable_tools(lab: Lab, line: str) -> None:
         # Without a transaction marker, which Kafka's tool would count as an acknowledged record.
         run_tool("console-producer", "--bootstrap-server", lab.bootstrap_servers, "--topic", "plain", stdin="a\nb\nc\n")
 
+    def in_order(fields: dict) -> dict:
+        """Acknowledged offsets are a set in Kafka's tool."""
+        return {**fields, "offsets": sorted(fields["offsets"])} if "offsets" in fields else fields
+
     def events(said: Said) -> list[object]:
         lines = said.out.replace("verified-b", "verified-a").splitlines()
-        return [said.code, *({**json.loads(one), "timestamp": 0, "avg_throughput": 0} for one in lines)]
+        return [said.code, *({**json.loads(one, object_hook=in_order), "timestamp": 0, "avg_throughput": 0} for one in lines)]
 
     assert events(run_tool(*line.replace("@@", "b").split())) == events(run_alone(*line.replace("@@", "a").split()))
 
