@@ -67,6 +67,11 @@ class _Facts:
         thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
         self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason, request=request))
 
+    def _as_last(self) -> LedgerStep:
+        """The entry's step, no earlier than any step so far."""
+        own = self._entry.step
+        return own._replace(at_ms=max([own.at_ms, *(step.at_ms for step in self._tracer.chain().steps)]))
+
     def _request(self, step: LedgerStep) -> ProduceMark:
         entry = self._entry
         return ProduceMark(step.at_ms, step.node_id, entry.client_id, entry.topic, entry.partition, step.offset)
@@ -167,8 +172,9 @@ class _Facts:
             client=self._client,
             node=self._node,
         )
-        request = self._request(entry.step)
-        self._own(headline, reason="" if entry.is_idempotent else say.tr("the producer is not idempotent"), request=request)
+        reason = "" if entry.is_idempotent else say.tr("the producer is not idempotent")
+        # The failed answer and the append are stamped apart, so a quick retry can have the earlier time.
+        self._own(headline, step=self._as_last(), reason=reason, request=self._request(entry.step))
 
     def _failure(self, attempt: LedgerStep) -> None:
         """Add what became of the answer to an attempt, and why."""
@@ -241,8 +247,7 @@ class _Facts:
             text = say.tr("an offset beyond them was committed") if entry.cause == "commit" else say.tr("it changed its position")
         headline = say.trn("{group} was never given {n} record", "{group} was never given {n} records", entry.records, group=entry.group)
         # The ledger may stamp a deletion or a reset before its event does.
-        at_ms = max([entry.step.at_ms, *(step.at_ms for step in self._tracer.chain().steps)])
-        self._own(headline, step=entry.step._replace(at_ms=at_ms), reason=text)
+        self._own(headline, step=self._as_last(), reason=text)
 
     def _loss(self) -> ev.PartitionChanged | None:
         """The first election after the group's last fetch, or the first unclean one: it took back offsets that the group had.
