@@ -116,6 +116,7 @@ def compare_starts(program: Path) -> None:
 
 def main() -> None:
     """All steps."""
+    require(any(make_installers.DIST.glob("*.deb")), "there are no Linux programs yet: run make installers ARGS=linux")
     (archive,) = make_installers.DIST.glob("*-linux-*.tar.gz")
     (package,) = make_installers.DIST.glob("*.deb")
     make_installers.install_tools(TOOLS)
