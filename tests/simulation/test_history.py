@@ -102,6 +102,16 @@ def test_duplicates_are_anomalies_only_for_idempotent_producers() -> None:
         assert kinds(history) == expected
 
 
+def test_a_retry_may_be_appended_again_only_if_its_first_copy_is_deleted() -> None:
+    for start_offset, expected in ((0, ["duplicate", "reordered"]), (1, [])):
+        history = History()
+        send(history, b"a", 0, 2)
+        send(history, b"b", 1, 1)
+        poll(history, (0, b"a"), (1, b"b"), (2, b"a"))
+        history.starts[PLACE] = start_offset
+        assert kinds(history) == expected
+
+
 def test_sends_in_another_order() -> None:
     history = History()
     send(history, b"a", 0, 1)

@@ -354,6 +354,9 @@ class _Checker:
                 send = self._sends.get((tp, values[offset]))
                 if send is None or not send.is_idempotent:
                     continue
+                # A replica that began after the deleted first copy has no state of the producer, and accepts the retry.
+                if min(self._offsets[tp][send.value]) < min(offset, self._history.starts.get(tp, 0)):
+                    continue
                 before = last.get(send.producer)
                 if before is not None and send.order < before[0]:
                     self._add(
