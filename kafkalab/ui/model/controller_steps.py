@@ -43,13 +43,15 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     )
     done = [at for at, (_, event, _) in enumerate(told) if event is not None]
     began_ms = last_ms = min([former.end_ms, *(event.at_ms for _, event, _ in told if event is not None)])
+    # The row of controllers ends when KRaft takes over, and then no broker succeeds the last one.
+    is_migrated = former in cluster.failover.controller[-2:] and cluster.failover.controller[-1].end_ms >= 0 and won is None
     steps = []
     for at, (title, event, detail) in enumerate(told):
         if event is not None:
             brief = tr("{node} won").format(node=cluster.node_name(event.node_id)) if event is won else ""
             steps.append(FailoverStep(title, event, "+" + format_ms(max(event.at_ms - last_ms, 0.0)), detail or "", Tone.TEXT, brief))
             last_ms = max(last_ms, event.at_ms)
-        elif done and at < done[-1]:
+        elif is_migrated or (done and at < done[-1]):
             steps.append(FailoverStep(title, None, "", tr("not needed"), Tone.MUTED))
         elif at == (done[-1] + 1 if done else 0) and former is cluster.failover.controller[-2]:
             steps.append(FailoverStep(title, None, "+" + format_ms(max(cluster.now_ms - last_ms, 0.0)), tr("waiting"), Tone.WARN))

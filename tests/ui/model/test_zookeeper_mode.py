@@ -87,6 +87,14 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
     assert why(model, Link.controller())[0].startswith("No session has ended")
 
 
+def test_no_step_is_awaited_once_kraft_has_taken_over(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:
+    cluster.kill(1)
+    cluster.run(model, 100)
+    assert controller_steps(model, model.now_ms)[1][0].detail == "waiting"
+    model.failover.lead_row(model.failover.controller, None, 0, model.now_ms)
+    assert [step.detail for step in controller_steps(model, model.now_ms)[1]] == ["not needed"] * 5
+
+
 def test_a_race_can_have_a_winner_and_no_loser(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:
     for broker_id in (3, 1):
         cluster.kill(broker_id)
