@@ -102,7 +102,7 @@ def groups_of(cluster: ClusterModel, topic: str) -> tuple[ConsumerGroup, ...]:
         if positions := {key.partition: position for key, position in group.partitions.items() if key.topic == topic}:
             groups.append(_group(cluster, group, topic, positions, reading))
     groups.sort(key=lambda group: not group.members)
-    if standalone := _standalone_consumers(cluster, topic, _without_members(cluster, topic, reading, groups)):
+    if standalone := _standalone_consumers(cluster, topic, reading):
         groups.append(ConsumerGroup("", tr("No group"), -1, "", Tone.MUTED, standalone))
     return tuple(groups)
 
@@ -168,30 +168,6 @@ def _group(
     members.sort(key=lambda member: (len(member.name), member.name))
     note = "" if group.standing == "Stable" else f"{group.sign.glyph} {group.sign.word}"
     return ConsumerGroup(group.group_id, group.group_id, _lag(positions.values()), note, group.sign.tone, tuple(members))
-
-
-def _without_members(cluster: ClusterModel, topic: str, reading: Sequence[Connection], groups: Sequence[ConsumerGroup]) -> list[Connection]:
-    """Drop the connections that the groups' members account for.
-
-    A connection that first fetched during a failover may not have been matched to its group. It belongs to a member with the same client id
-    if it has stopped fetching, or if it is the only connection that could fetch the member's partitions from that broker.
-    """
-    assigned: defaultdict[tuple[str, str], set[int]] = defaultdict(set)
-    for group in groups:
-        for member in group.members:
-            assigned[member.application, member.client_id].update(member.partitions)
-    counts = Counter((connection.node_id, connection.level.application, connection.level.client_id) for connection in reading)
-
-    def is_member(connection: Connection) -> bool:
-        client = connection.level.application, connection.level.client_id
-        if client not in assigned:
-            return False
-        if cluster.now_ms - connection.fetched_at_ms >= READ_IDLE_MS:
-            return True
-        partitions = {number for name, number in connection.level.reads if name == topic}
-        return counts[connection.node_id, *client] == 1 and partitions <= assigned[client]
-
-    return [connection for connection in reading if not is_member(connection)]
 
 
 def _standalone_consumers(cluster: ClusterModel, topic: str, reading: Sequence[Connection]) -> tuple[Consumer, ...]:

@@ -249,7 +249,8 @@ class Clients:
         """
         programs, silent = tell_apart(connections, members, now_ms)
         several_at_one_node = len(connections) > len({connection.node_id for connection in connections})
-        if several_at_one_node or any(connection.level.reads and connection.reads_for is None for connection in connections):
+        attributions = {connection.reads_for for connection in connections if connection.level.reads}
+        if several_at_one_node or None in attributions or (members and NO_GROUP in attributions):
             # Future activity on these connections may resolve the ambiguity.
             self._undecided.add(client_id)
         group_ids = {member.group_id for member in members}

@@ -6,7 +6,8 @@ following evidence, from most to least reliable:
 
 - A group member sends its member id to the coordinator, and an idempotent producer has a producer id.
 - Within a group, each partition is fetched by one connection, which belongs to the assigned member.
-  Once a connection is attributed to a group, or to no group, it keeps that attribution until it closes.
+  Once a connection is attributed to a group, it keeps that attribution until it closes.
+- A member needs a connection to the leader of each assigned partition. If only one connection fits, it belongs to the member.
 - An application has one data connection per broker, so two connections in concurrent use belong to two applications.
   Those applications are distinguished by library, host or topics.
   An older connection that has been idle since a newer one opened does not count. The client may have replaced it.
@@ -18,7 +19,7 @@ one application or several, the UI shows a range instead of guessing.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Container, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple
 
@@ -88,6 +89,7 @@ def tell_apart(connections: Iterable[Connection], members: Sequence[Member], now
             administering.append(connection)
         else:
             silent.append(connection)
+    _claim_for_members(readers, members, {*of_groups, *(reader.reads_for for reader in readers)}, now_ms)
     alone: dict[tuple[str, ...], list[Connection]] = {}
     for connection, group_ids in _read_for(readers, members, now_ms):
         if len(group_ids) == 1 and group_ids != (NO_GROUP,):
@@ -118,6 +120,28 @@ def _producers(writing: Sequence[Connection]) -> list[list[Connection]]:
 
 
 # --- readers ---------------------------------------------------------------------------------------------------
+
+
+def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member], connected: Container[str | None], now_ms: float) -> None:
+    """Correct the attribution of a member's connection that was classified as having no group.
+
+    This can happen during a failover, if the member also keeps fetching from the old leader, or if its assignment is reported late.
+
+    :param connected: the ids of the groups that are known to own one of the client's connections.
+    """
+    for reader in readers:
+        if reader.reads_for != NO_GROUP:
+            continue
+        neighbors = {other.reads_for for other in readers if other is not reader and other.node_id == reader.node_id}
+        owners = {
+            member.group_id
+            for member in members
+            if member.group_id in connected
+            and now_ms >= member.stable_since_ms + SETTLED_AFTER_MS
+            and set(reader.level.reads) <= set(member.level.assignment)
+        }
+        if len(owners) == 1 and neighbors.isdisjoint({*owners, NO_GROUP, None}):
+            (reader.reads_for,) = owners
 
 
 def _read_for(readers: Sequence[Connection], members: Sequence[Member], now_ms: float) -> list[tuple[Connection, tuple[str, ...]]]:

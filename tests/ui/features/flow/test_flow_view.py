@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -150,18 +149,6 @@ def test_a_former_member_is_shown_only_while_it_fetches(cluster: SampleCluster, 
     model.groups["billing"].members = ()
     for connection in model.connections.values():
         connection.reads_for, connection.fetched_at_ms = former_group, model.now_ms - idle_ms
-    assert ("No group" in [group.title for group in groups_of(model, "orders")]) == is_shown
-
-
-@pytest.mark.parametrize(("is_assigned", "idle_ms", "is_shown"), [(True, 0, False), (False, 0, True), (False, READ_IDLE_MS, False)])
-def test_a_member_with_an_unmatched_connection_is_not_drawn_twice(cluster, is_assigned, idle_ms, is_shown):
-    cluster.run(model := ClusterModel(), 1_000)
-    group = model.groups["billing"]
-    if not is_assigned:
-        group.members = tuple(replace(member, assignment=()) for member in group.members)
-    model.clients["g:billing"].kind = "consumer"
-    for connection in model.connections.values():
-        connection.reads_for, connection.fetched_at_ms = "", model.now_ms - idle_ms
     assert ("No group" in [group.title for group in groups_of(model, "orders")]) == is_shown
 
 

@@ -178,6 +178,44 @@ def test_a_reader_follows_its_partition_to_another_leader(told: Told) -> None:
         assert told.cards() == {"billing (1 member)": [(1, 1), (2, 1)]}
 
 
+def test_a_member_that_fetches_from_the_old_and_the_new_leader_is_one_client(told: Told) -> None:
+    told.form("billing", a="rdkafka orders-0")
+    told.tell(1, 1, "rdkafka", reads=(("orders", 0),))
+    told.tell(2, 1, "rdkafka", reads=(("orders", 0),))
+    for _ in range(3):
+        told.pass_time(6_000)
+    assert told.cards() == {"billing (1 member)": [(1, 1), (2, 1)]}
+
+
+def test_a_reader_joins_its_group_when_the_assignment_is_reported_late(told: Told) -> None:
+    told.tell(1, 1, "rdkafka", group_id="billing", member_id="billing-a")
+    told.tell(2, 1, "rdkafka", reads=(("orders", 0),))
+    told.pass_time(10_000)
+    told.form("billing", a="rdkafka orders-0")
+    told.pass_time(6_000)
+    assert told.cards() == {"billing (1 member)": [(1, 1), (2, 1)]}
+
+
+def test_a_standalone_consumer_does_not_replace_a_member_that_crashed(told: Told) -> None:
+    told.form("billing", a="rdkafka orders-0")
+    told.tell(1, 1, "rdkafka", reads=(("orders", 0),))
+    told.tell(1, 2, "rdkafka", reads=(("orders", 0),))
+    told.pass_time(10_000)
+    told.close(1, 1)
+    told.pass_time(10_000)
+    assert told.cards()["rdkafka"] == [(1, 2)]
+
+
+def test_a_standalone_consumer_stays_separate_from_a_member_that_joins_later(told: Told) -> None:
+    told.tell(1, 1, "rdkafka", reads=(("orders", 0),))
+    told.pass_time(10_000)
+    told.tell(2, 1, "rdkafka", group_id="billing", member_id="billing-a")
+    told.form("billing", a="rdkafka orders-0")
+    told.tell(1, 2, "rdkafka", reads=(("orders", 0),))
+    told.pass_time(10_000)
+    assert told.cards() == {"billing (1 member)": [(1, 2), (2, 1)], "rdkafka": [(1, 1)]}
+
+
 def test_a_partition_that_moves_to_a_new_member_is_still_read_for_the_group(told: Told) -> None:
     told.form("billing", a="rdkafka orders-0 orders-1")
     told.tell(1, 1, "rdkafka", reads=(("orders", 0),))
