@@ -1,4 +1,4 @@
-"""Adds the Kafka Connect page, and shows connectors in the sidebar and on the map."""
+"""Adds the Kafka Connect page, and shows connectors in the sidebar, in Flow and on the map."""
 
 from __future__ import annotations
 
@@ -47,9 +47,11 @@ def install(context: WindowContext) -> None:
         groups.offer(sorted(watch.states), "" if watch.state is None else watch.state.group_id)
         groups.setVisible(len(watch.states) > 1)
         states = () if context.is_past else watch.states.values()
-        context.services.show_connectors(
-            {name: connector_sign(connector, state) for state in states for name, connector in state.connectors.items()}
-        )
+        signs = {name: connector_sign(connector, state) for state in states for name, connector in state.connectors.items()}
+        if signs != context.services.connectors:
+            context.services.connectors = signs
+            for notify in context.services.connector_listeners:
+                notify()
         if watch.states:
             context.registry.refresh()
 

@@ -41,9 +41,9 @@ def connector_sign(connector: Connector, state: ConnectState) -> ConnectorSign:
     """The combined status of a connector and its tasks. Connect reports a connector as RUNNING even if all its tasks have failed."""
     own, tasks = status_sign(connector.status, state), [status_sign(status, state) for status in connector.tasks.values()]
     if (failed := tasks.count(STATE_SIGNS["FAILED"])) and own.tone is not Tone.ERROR:
-        return ConnectorSign(connector.is_sink, f"✕ {trn('{n} task failed', '{n} tasks failed', failed)}", Tone.ERROR)
+        return ConnectorSign(connector.is_sink, "✕", trn("{n} task failed", "{n} tasks failed", failed), Tone.ERROR)
     sign = _ORPHANED if _ORPHANED in tasks and own.tone is not Tone.ERROR else own
-    return ConnectorSign(connector.is_sink, f"{sign.glyph} {sign.word}", sign.tone)
+    return ConnectorSign(connector.is_sink, sign.glyph, sign.word, sign.tone)
 
 
 def heading(state: ConnectState | None) -> Heading:

@@ -176,7 +176,7 @@ class ProjectDrawing:
             Text(inner.line(box.middle - 9), node.title, NAME, is_name=True, opacity=opacity),
             Text(inner.line(box.middle + 10), detail, SMALL, tone, opacity=opacity),
         )
-        link = Link(LinkKind(key.kind), key.name)
+        link = node.link or Link(LinkKind(key.kind), key.name)
         action = NoticeAction(node.title, OPEN, link, key) if key.kind == "topic" or node.members else None
         description = "\n".join(filter(None, (node.title if node.members else key.name, node.detail, node.warning)))
         self.drawing.targets.append(Target(box, link, description, action))

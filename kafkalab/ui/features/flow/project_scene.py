@@ -13,8 +13,9 @@ from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
 from kafkalab.ui.model.core.entities import Group, Topic
+from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import HealthLevel, Tone
-from kafkalab.ui.model.state.connect import SINK_PREFIX, SOURCE_PREFIX, is_worker_group
+from kafkalab.ui.model.state.connect import SINK_PREFIX, SOURCE_PREFIX, ConnectorSign, is_worker_group
 from kafkalab.ui.theme.formats import format_count, format_rate, format_span
 
 BEHIND_MS: Final = 10_000
@@ -38,6 +39,7 @@ class ProjectNode(NamedTuple):
     tone: Tone = Tone.WARN  # the severity of the problem
     is_active: bool = True  # False for an idle topic, an application that has exited, or a group without members
     members: frozenset[NodeId] = frozenset()  # the nodes that were merged into this node
+    link: Link | None = None  # the page that a click opens, if it is not the page of the topic, application or group
 
 
 class Traffic(NamedTuple):
@@ -94,7 +96,7 @@ class ProjectGraph(NamedTuple):
         return found
 
     def table(self) -> tuple[list[str], list[list[str]]]:
-        """Return a row for each edge and for each unused topic."""
+        """Return a row for each edge and for each node without edges."""
         rows = []
         for (start, end), traffic in self.edges.items():
             client, verb, topic = (end, tr("reads"), start) if start.kind == "topic" else (start, tr("writes"), end)
@@ -102,6 +104,7 @@ class ProjectGraph(NamedTuple):
             rows.append([client.name, verb, topic.name, traffic.rate_words, format_count(traffic.lag) if traffic.lag else "", warning])
         unused = self.nodes.keys() - {end for edge in self.edges for end in edge}
         rows.sort()
+        rows += ([key.name, "", "", "", "", self.nodes[key].warning] for key in sorted(unused) if key.kind != "topic")
         rows += (["", "", key.name, "", "", self.nodes[key].warning] for key in sorted(unused) if key.kind == "topic")
         return [tr("Application"), tr("Direction"), tr("Topic"), tr("Rate"), tr("Lag"), tr("Problem")], rows
 
@@ -128,7 +131,7 @@ def _framework_topics(cluster: ClusterModel) -> set[str]:
     return found
 
 
-def project_graph(cluster: ClusterModel, *, has_findings: bool = True) -> ProjectGraph:
+def project_graph(cluster: ClusterModel, connectors: Mapping[str, ConnectorSign] = {}, *, has_findings: bool = True) -> ProjectGraph:
     """Build the whole graph. Internal topics, including the internal topics of Kafka Streams and Kafka Connect, are left out."""
     hidden = _framework_topics(cluster)
     topics = {name: topic for name, topic in cluster.topics.items() if not topic.internal and name not in hidden}
@@ -141,6 +144,8 @@ def project_graph(cluster: ClusterModel, *, has_findings: bool = True) -> Projec
         _add_application(graph, cluster, application, topics, [finding for finding in warnings if finding.application == application.name])
     for group_id in sorted(cluster.groups.keys() - {group_id for application in applications for group_id in application.groups}):
         _add_group(graph, cluster, cluster.groups[group_id], topics)
+    for name, sign in connectors.items():
+        _add_connector(graph, name, sign)
     read, written = {start for start, _ in graph.edges}, {end for _, end in graph.edges}
     for name, topic in topics.items():
         key = NodeId("topic", name)
@@ -209,6 +214,16 @@ def _application_detail(cluster: ClusterModel, application: Application) -> str:
         kind = application.library.partition(" ")[0]
     count = len(application.instances)
     return " · ".join(filter(None, (trn("{n} instance", "{n} instances", count) if count > 1 else "", kind))) or application.state_word
+
+
+def _add_connector(graph: ProjectGraph, name: str, sign: ConnectorSign) -> None:
+    """Show a connector's failure on its node. A connector that has not read or written anything yet gets a node without edges."""
+    key = next((key for key in (NodeId("application", name), NodeId("group", f"connect-{name}")) if key in graph.nodes), None)
+    if key is None:
+        key = NodeId("application", name)
+        graph.nodes[key] = ProjectNode(name, f"{tr('Connector')} · {sign.state}", is_active=sign.tone is Tone.OK, link=Link.connector(name))
+    if sign.tone in (Tone.WARN, Tone.ERROR):
+        graph.nodes[key] = graph.nodes[key]._replace(warning=sign.state, tone=sign.tone, link=Link.connector(name))
 
 
 def _add_group(

@@ -51,6 +51,7 @@ class ProjectView(Canvas):
         self._rearranged_ms = -inf
         self.hovered.connect(self._draw)
         context.hiding_changed.connect(self.refresh)
+        context.services.connector_listeners.append(self.refresh)
 
     def set_filter(self, text: str) -> None:
         self.filter_text, self.opened_bundle = text, None
@@ -74,7 +75,7 @@ class ProjectView(Canvas):
         return self._filtered().table()
 
     def _filtered(self) -> ProjectGraph:
-        graph = project_graph(self.model, has_findings=not self._context.hides_diagnoses)
+        graph = project_graph(self.model, self._context.services.connectors, has_findings=not self._context.hides_diagnoses)
         if words := self.filter_text.casefold().split():
             graph = graph.around({key for key in graph.nodes if all(word in key.name.casefold() for word in words)})
         return graph if self.opened_bundle is None else graph.around(self.opened_bundle.members)

@@ -119,9 +119,8 @@ class ClusterView(PaintedView):
 
     def show_connectors(self, connectors: Mapping[str, ConnectorSign]) -> None:
         """Show connector states. ``connectors`` is keyed by connector name."""
-        if connectors != self._connectors:
-            self._connectors = connectors
-            self.invalidate()
+        self._connectors = connectors
+        self.invalidate()
 
     def apply_change(self, change: ChangeSet) -> None:
         """Schedule a full redraw for the next frame, or a partial redraw slightly later."""

@@ -70,7 +70,7 @@ def install(context: WindowContext) -> None:
     )
     view = ClusterView(cluster)
     _add_tour(context, view, offers)
-    context.services.show_connectors = view.show_connectors
+    context.services.connector_listeners.append(lambda: view.show_connectors(context.services.connectors))
     view.why_no_commands = context.gateway.why_not
     view.has_traffic = context.settings.flag("offers", True)
     context.player.pace_changed.connect(lambda: view.set_pace(context.player.pace))

@@ -19,13 +19,16 @@ _OF_WORKER: Final = ("-configs", "-statuses", "-offsets", "-shared-admin", "-lea
 
 
 class ConnectorSign(NamedTuple):
-    """A connector's display state. The feature that polls Kafka Connect passes this state directly to the cluster map instead of storing it
-    in the cluster model.
-    """
+    """A connector's display state. It is not stored in the cluster model, because it is polled from Kafka Connect and has no history."""
 
     is_sink: bool
-    words: str
+    glyph: str
+    state: str
     tone: Tone
+
+    @property
+    def words(self) -> str:
+        return f"{self.glyph} {self.state}"
 
 
 def is_worker_group(group: Group) -> bool:

@@ -64,8 +64,6 @@ class Services:
     """Returns the client that is selected on the map or on an application's page."""
     show_client: Callable[[str], bool]
     """Opens the page of the application with this name or client id. Returns False if there is no such application."""
-    show_connectors: Callable[[Mapping[str, ConnectorSign]], None]
-    """Shows connector states on the cluster map."""
     show_recording: Callable[[Path, Recording, float | None], object]
     """Opens a recording in a window, positioned at the given time."""
 
@@ -75,6 +73,10 @@ class Services:
         self.requests = RequestsFocus()
         self.records_pages: list[RecordsPage] = []
         """The Records view and the Records tab, if they have been built."""
+        self.connectors: Mapping[str, ConnectorSign] = {}
+        """The state of each connector, keyed by name. Empty while the app shows an earlier time."""
+        self.connector_listeners: list[Callable[[], None]] = []
+        """Called when :attr:`connectors` changes."""
         self.ledger_tiles: Callable[[str], list[QWidget]] = lambda page: []
         """Builds the ledger counts for the topic, client or group page."""
         self.dismissed_counts: dict[tuple[str, str, str], tuple[float, int]] = {}

@@ -18,11 +18,13 @@ from kafkalab.ui.features.connect.watch import ConnectWatch
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.links import CONNECT, Link
 from kafkalab.ui.shell.parts.stage import CLUSTER
+from kafkalab.ui.shell.services.flow import show_flow
 from tests.support.clients.wire import Wire, fetch, produce
 from tests.support.fakes.connect_worker import FILE_SOURCE, LAB_SETTINGS, PASSWORDS, FakeWorker, join_as_worker, write_records
 from tests.support.window.accessibility import obstacles
+from tests.support.window.flow_samples import texts_of
 from tests.support.window.live_window import LiveWindow, open_window
-from tests.support.window.pictures import map_of
+from tests.support.window.pictures import flow_of, map_of
 from tests.support.window.shown_texts import written_texts
 from tests.support.window.whole_program import Steps, User, use_program
 
@@ -135,6 +137,12 @@ def test_the_map_has_one_card_for_each_connector_and_one_for_the_workers(live: L
             )
         live.wait(lambda: view.places.clients[0].client.subtitle == "writes to lines")
     assert Link.connector("bad") in [region.link for region in view.regions]
+
+
+def test_flow_shows_a_connector_that_failed_before_it_connected(live, lab):
+    show_flow(live.context)
+    view = flow_of(live.window).project_page.view
+    live.wait(lambda: {"bad", "✕ 1 task failed"} <= set(texts_of(view)))
 
 
 def test_a_source_has_no_warning_once_the_topic_that_it_asked_for_exists(live: LiveWindow, lab: Lab) -> None:

@@ -17,6 +17,9 @@ from kafkalab.ui.features.flow.shapes import Box
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.entities import Group, GroupPartition
+from kafkalab.ui.model.core.links import Link
+from kafkalab.ui.model.core.states import Tone
+from kafkalab.ui.model.state.connect import ConnectorSign
 from tests.support.window.flow_samples import add_application, add_large_project, rough_width
 
 
@@ -111,6 +114,18 @@ def test_a_connector_is_one_node_that_may_commit_once_a_minute(lag_ms: float, is
         "order-status": False,
         "archive": is_behind,
     }
+
+
+def test_connectors_show_their_failures_even_if_they_never_connected(shop):
+    running, failed = ConnectorSign(True, "●", "running", Tone.OK), ConnectorSign(True, "✕", "1 task failed", Tone.ERROR)
+    graph = project_graph(shop, {"mailer": failed, "stock": running, "archive": failed, "orders-db": running})
+    nodes = {key.name: node for key, node in graph.nodes.items()}
+    assert graph.edges == project_graph(shop).edges
+    assert {name: node.warning for name, node in nodes.items() if node.warning} == {"mailer": "1 task failed", "archive": "1 task failed"}
+    assert nodes["orders-db"].detail == "Connector · running"
+    assert ["archive", "", "", "", "", "1 task failed"] in graph.table()[1]
+    drawing = ProjectDrawing(graph, place(graph, Placement()), 1_000, None, rough_width).drawing
+    assert Link.connector("archive") in [target.link for target in drawing.targets]
 
 
 def test_a_graph_that_grows_one_node_at_a_time_is_eventually_rearranged(shop: ClusterModel) -> None:
