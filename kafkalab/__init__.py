@@ -87,12 +87,12 @@ _MODULES = (
     "kafkalab.lab.api",
 )
 
-# This importer must come first, because an in-place upgrade can leave the directory of an old package behind.
+# Insert this importer first, so that it takes precedence over any old package directory that an in-place upgrade has left behind.
 sys.meta_path.insert(0, MovedModuleImporter())
 
 
 def __getattr__(name: str) -> object:
-    # Imported on first use, so that the command line can print its help without loading the engine.
+    # Import the public names on first use, so that the CLI can print its help without loading the engine.
     if name in __all__:
         for module in _MODULES:
             if (found := getattr(importlib.import_module(module), name, None)) is not None:

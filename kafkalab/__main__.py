@@ -1,6 +1,6 @@
 """The entry point of ``kafkalab``, ``python -m kafkalab`` and Kafka's CLI tools, such as ``kafka-topics.sh``.
 
-The tools are dispatched here to avoid importing typer. That import takes longer than a whole run of most tools.
+The tools are dispatched here to avoid importing typer. Importing typer takes longer than most tools take to run.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ def _dispatch() -> None:
     if words and words[0] not in TOOLS and tool_of_program(words[0]) and not tool_of_program(program):
         program = words.pop(0)
     name = tool_of_program(program)
-    # `kafkalab dump-log` is handled by the cli package, because it has different exit statuses.
+    # Leave `kafkalab dump-log` to the cli package, because its exit statuses differ from those of kafka-dump-log.sh.
     if name is None and words and words[0] in TOOLS and words[0] != "dump-log":
         name = words.pop(0)
         program = f"kafkalab {name}"

@@ -295,11 +295,13 @@ def is_recoverable(error: str) -> bool:
 
 
 def is_expected(api_key: int, error: str) -> bool:
-    """Whether an error also occurs in correct applications. For example, an application may try to create a topic that already exists."""
+    """Whether an error can occur even in a correctly written application. For example, an application may try to create a topic that
+    already exists.
+    """
     spec = API_SPECS[api_key]
     if error in _NOT_FOUND:
         return spec.name.startswith(("Describe", "Delete")) or spec.name.endswith("Describe") or api_key == ApiKey.OFFSET_FETCH
-    # Admin clients fall back to DescribeGroups after this error.
+    # This error is expected, because admin clients try ConsumerGroupDescribe first and then fall back to DescribeGroups.
     is_probe = (api_key, error) == (ApiKey.CONSUMER_GROUP_DESCRIBE, "UNSUPPORTED_VERSION")
     return is_probe or error in _NOTHING_TO_DO or is_routine_error(spec.name, error)
 

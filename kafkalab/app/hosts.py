@@ -71,8 +71,8 @@ class RestartableHost(ClusterProxy):
     ) -> None:
         self.options = options
         self.may_identify_processes = True
-        """Whether the user allows KafkaLab to identify client processes. This user preference is not a cluster option, because options are
-        saved with the cluster.
+        """Whether the user allows KafkaLab to identify client processes. This is a per-user preference, so it is kept out of the cluster
+        options, which are saved with the cluster.
         """
         self._is_temporary = is_temporary
         self.failure: HostError | None = None

@@ -53,7 +53,7 @@ class LessonWindow(QObject):
         self.host = RestartableHost(options, reader, process, is_temporary=True)
         self.host.on_ended = self._cluster_ended.emit
         self.gateway = CommandGateway(self.host, parent=self, node_name=self.cluster.node_name)
-        # The cluster starts while the window is built.
+        # Start the cluster now, so that it boots while the window is being built.
         self.gateway.start_cluster()
         for node_id, roles in roles_of_nodes(
             options.brokers, options.controllers, combined=options.combined, zookeeper=options.zookeeper

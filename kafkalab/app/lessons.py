@@ -74,7 +74,7 @@ class LessonHost(QObject):
         if unchecked:
             from kafkalab.ui.features.java.jars_dialog import with_java
 
-            # Deferred; see _LATER.
+            # Defer the call, because it may delete the window that was clicked; see _LATER.
             go_on = partial(QTimer.singleShot, 0, self, partial(self._open, entry, lesson, unchecked[1:]))
             with_java(self._shown.context, unchecked[0], go_on)
             return False

@@ -96,7 +96,7 @@ class _Program:
         """Bring a cluster's window to the front, or open an additional window for the cluster."""
         for session in self._sessions:
             current = session.switcher.current
-            # A restarted lab has the same key, but a different start time.
+            # For labs, compare the whole entry, because a restarted lab has the same key but a different start time.
             if current == entry or (current.key == entry.key and not is_lab(entry)):
                 session.window.come_to_front()
                 return

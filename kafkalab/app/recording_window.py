@@ -134,7 +134,7 @@ class RecordingWindow(QObject):
         self.feed.stop()
         self._appear.stop()
         self._gateway.close()
-        # Qt ignores close() during another close event.
+        # Defer the call, because Qt ignores close() while another close event is being handled.
         QTimer.singleShot(0, self, self._finish)
 
     def _finish(self) -> None:

@@ -44,12 +44,12 @@ class SavedRules(QObject):
 
     def _save(self) -> None:
         if self._session.host.may_start:
-            # The cluster's process has died. Its rules are gone from the model, but the user did not remove them.
+            # The cluster's process has died. Its rules are gone from the model even though the user did not remove them, so stop saving.
             self._stop_saving()
         rules = [state.rule for state in self._session.cluster.rules]
         if self._is_saving and rules != self._rules:
             self._rules = rules
-            # A newer version may have written items that this version cannot parse.
+            # Preserve items that this version cannot parse, because a newer version may have written them.
             unknown = [item for item in self._items() if _parse_rule(item) is None]
             self._context.saved.put(self._key, [*(rule.arguments for rule in rules), *unknown] or None)
 

@@ -93,10 +93,11 @@ class Session(QObject):
 
     def discard(self) -> None:
         """Close and free the window after switching to another cluster."""
-        # A command may finish after its cluster was closed, when there is no longer a window to show the result.
+        # Block the gateway's signals. A command may finish after its cluster was closed, when there is no longer a window to show the
+        # result.
         self.gateway.blockSignals(True)
         self.window.finish_closing()
-        # Qt signal connections keep Python objects alive through references that the garbage collector cannot see.
+        # Delete these objects explicitly. Qt signal connections keep them alive through references that the garbage collector cannot see.
         for part in (self.window, self.gateway, self.switcher, self):
             part.deleteLater()
 
@@ -130,7 +131,7 @@ class Session(QObject):
         """Return the names of the clients that would be stopped or disconnected if the session closed. Demo clients are excluded."""
         programs, traffic = self.window.context.services.programs, self.gateway.workload_status()
         samples = traffic.client_ids if isinstance(traffic, WorkloadStatus) and traffic.running else ()
-        # Until a connection has sent a request, there is no way to tell whether it belongs to one of the user's clients.
+        # Skip connections that have not sent a request yet, because there is no way to tell whether they belong to the user's clients.
         levels = [
             connection.level
             for connection in self.cluster.connections.values()

@@ -106,7 +106,7 @@ def app(
         raise typer.Exit(EXIT_FAILED)
     from kafkalab.lab.remote.remote_host import start_host_process
 
-    # The host process loads the engine while this process loads the UI.
+    # Start the host process now, so that it loads the engine while this process loads the UI.
     process = start_host_process() if attach is None else None
     try:
         with long_lived_imports():
@@ -348,6 +348,6 @@ def _only(names: list[str]) -> typer.Typer:
 def main() -> None:
     """The entry point of the console script."""
     if isinstance(sys.stdout, io.TextIOWrapper):
-        # Windows code pages cannot encode some characters, such as the ellipsis.
+        # Replace unencodable characters, because Windows code pages do not include some characters, such as the ellipsis.
         sys.stdout.reconfigure(errors="replace")
     _only(sys.argv[1:2])(prog_name="kafkalab")

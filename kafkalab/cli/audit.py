@@ -230,7 +230,7 @@ def _run(setup: AuditSetup, faults: Sequence[AnyFault], report: Report, say: Cal
         report.error = str(e)
         return EXIT_NO_CLUSTER
     except BrokenPipeError:
-        raise  # Typer exits silently on a broken pipe.
+        raise  # Let Typer handle a broken pipe by exiting silently.
     except OSError as e:
         report.error = cannot_run(setup.command, e)
         return EXIT_CANNOT_RUN

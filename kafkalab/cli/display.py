@@ -33,7 +33,7 @@ def _answers(display: str) -> bool:
     try:
         xcb = ctypes.CDLL("libxcb.so.1")
     except OSError:
-        return True  # Qt reports missing libraries itself.
+        return True  # Skip the check. Qt reports missing libraries itself.
     xcb.xcb_connect.restype = ctypes.c_void_p
     connection = ctypes.c_void_p(xcb.xcb_connect(display.encode(), None))
     has_error = bool(xcb.xcb_connection_has_error(connection))

@@ -60,7 +60,7 @@ def _warn_of_unused_folder(config_file: Path) -> None:
 
     This command always creates its own cluster, even if Kafka is already running.
     """
-    # A pipe cannot be read a second time.
+    # Read only regular files, because a pipe has already been consumed and cannot be read again.
     found = {key: value for key, value, _ in read_properties(config_file)} if config_file.is_file() else {}
     folders = [text.strip() for text in found.get("log.dirs", found.get("log.dir", "")).split(",")]
     if formatted := [text for text in folders if text and os.path.exists(Path(text, META_PROPERTIES_FILE))]:

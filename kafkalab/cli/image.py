@@ -41,7 +41,7 @@ def options_from(environment: Mapping[str, str]) -> ClusterOptions:
     :raises ConfigError: if a variable is invalid, or describes a cluster that spans several containers.
     :raises HostError: if the resulting options are invalid.
     """
-    # Kubernetes sets variables such as KAFKA_PORT=tcp://… for a service named kafka.
+    # Ignore variables such as KAFKA_PORT=tcp://…, which Kubernetes sets for a service named kafka.
     variables = {name: value for name, value in environment.items() if not value.startswith("tcp://")}
     node = {
         setting_name(name): variables.pop(name).strip()

@@ -29,7 +29,7 @@ def redirect_lost_stderr(path: Path) -> Path | None:
         return None
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
-        with suppress(OSError):  # Windows cannot rename a file that another app instance has open.
+        with suppress(OSError):  # Ignore failures, because Windows cannot rename a file that another app instance has open.
             if path.stat().st_size > SIZE_MAX_BYTES:
                 path.replace(path.with_suffix(".old.log"))
         stream = path.open("a", encoding="utf-8", errors="backslashreplace", buffering=1)

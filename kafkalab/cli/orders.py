@@ -33,7 +33,9 @@ def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], No
 
 
 def _released_wording(message: str) -> str:
-    """Format an error message and any nested messages using the earlier release's wording. Existing scripts may depend on that wording."""
+    """Format an error message and any nested messages using the wording of an earlier KafkaLab release. Existing scripts may depend on that
+    wording.
+    """
     if not isinstance(message, Translatable):
         return message
     template = RELEASED_TEMPLATES.get(message.template, message.template)

@@ -180,7 +180,7 @@ def _delimiter(given: str) -> str:
 
 def _encoding(given: str) -> str:
     try:
-        # Python also has codecs that are not text encodings, such as base64.
+        # Use TextIOWrapper to validate the name, because it rejects codecs that are not text encodings, such as base64.
         io.TextIOWrapper(io.BytesIO(), given).close()
     except LookupError:
         raise typer.BadParameter(f"{given!r} is not an encoding such as utf-8, cp1252 or cp949", param_hint="--encoding") from None

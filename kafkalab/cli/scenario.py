@@ -67,7 +67,7 @@ def _run_all(scenarios: Sequence[Scenario], *, live: bool, seed: int, record: Pa
 
 
 def _play(scenario: Scenario, *, live: bool, seed: int, keep: bool, record: Path | None, tell: Callable[[Step], None] | None) -> Verdict:
-    # Node logs would only repeat what the scenario steps already show.
+    # Silence the node logs, which would only repeat what the scenario steps already show.
     logger = logging.getLogger("kafkalab.engine")
     level = logger.level
     logger.setLevel(logging.CRITICAL + 1)

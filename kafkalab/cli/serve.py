@@ -73,7 +73,7 @@ def run(
         if len(signals) == 1:
             ends.put(None)
         elif len(signals) == 3:
-            # The third signal kills the nodes instead of waiting for their controlled shutdown.
+            # On the third signal, kill the nodes instead of waiting for their controlled shutdown.
             threading.Thread(target=host.kill_all, name="kafkalab-kill", daemon=True).start()
 
     with handle_signals(end_signals(), stop), handle_session_end(partial(stop, signal.SIGTERM)), _traced(host, traces):
@@ -132,7 +132,7 @@ def _serve(
         try:
             host.start()
         except ClusterStartError as e:
-            # The other nodes continue. Each failure is already logged.
+            # Keep the remaining nodes running. Each failure has already been logged.
             _log.error("%s of %s nodes did not start", len(e.failures), len(host.node_ids))
         snapshot = host.describe()
         running = [node for node in snapshot.nodes if node.is_running]

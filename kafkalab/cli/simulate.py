@@ -172,7 +172,7 @@ def run(
 
 def simulate(options: SimulateOptions, say: Say) -> int:
     """Run a simulation for each seed, report failures, and return the exit status."""
-    # The timeline already contains the relevant events, and logging thousands of lines would slow down the runs.
+    # Disable engine logging. The timeline already contains the relevant events, and logging thousands of lines would slow down the runs.
     logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
     started_s = told_s = time.monotonic()
     totals = _Totals()
@@ -290,7 +290,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
     context = multiprocessing.get_context("spawn")
     with context.Pool(jobs, initializer=_begin_process) as pool:
         if options.seconds_max:
-            # imap_unordered would consume all seeds immediately, bypassing the time limit.
+            # Submit the seeds gradually. imap_unordered would consume all seeds immediately and bypass the time limit.
             todo = asked()
             under_way = [pool.apply_async(_run_one, (task,)) for _, task in zip(range(2 * jobs), todo, strict=False)]
             while under_way:
@@ -320,7 +320,7 @@ def _run_one(task: tuple[int, RunSettings], record: Path | None = None) -> RunOu
     seed, settings = task
     outcomes = run_seed(seed, settings, record=record)
     if outcomes.is_right:
-        # The events of a successful run are not used, and passing them to the parent process takes time.
+        # Keep only the last event of a successful run. The other events are not used, and passing them to the parent process takes time.
         outcomes.events = outcomes.events[-1:]
     if outcomes.failure is not None:
         outcomes.failure.__cause__ = None

@@ -142,7 +142,7 @@ class KafkaClient:
     def metadata(self, topics: Iterable[str] | None = None) -> ClusterMetadata:
         """Fetch metadata for the brokers and the given topics (None for all topics). Never auto-creates a topic."""
         with self._connection(None) as connection:
-            # Before version 4, requesting a topic by name may auto-create it.
+            # Before version 4, requesting a topic by name may auto-create it, so request all topics instead.
             can_name = (connection.version(ApiKey.METADATA) or 0) >= 4
             named: list[MetadataRequest.Topic.Body] | None = (
                 [{"name": name} for name in topics] if topics is not None and can_name else None

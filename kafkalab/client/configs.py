@@ -121,7 +121,7 @@ def has_own_values(client: KafkaClient, topic: str | None, values: Changes, *, n
     result = client.send(node_id, ApiKey.DESCRIBE_CONFIGS, {"resources": [_resource(kind, topic or "", list(values))]}).results[0]
     # Check the config source to see whether the change has been applied, because the new value may equal the default.
     own = {config.name: config.value for config in result.configs if config.config_source == source}
-    # Brokers redact password values.
+    # Brokers redact password values, so for a password, check only that it is set.
     return all(
         (key in own) == (value is not None) and (own.get(key) is None or _same(own[key], value or "")) for key, value in values.items()
     )

@@ -106,7 +106,7 @@ class ClientConnection:
         self._timeout_s = timeout_s
         self._correlation_id = 0
         self._transport = Transport(is_cancelled)
-        # For large reads, BufferedReader reads from the socket directly into the resulting bytes object.
+        # BufferedReader avoids a copy for large reads, because it reads from the socket directly into the resulting bytes object.
         self._reader = io.BufferedReader(self._transport)
         try:
             self.versions = self._open(address)
@@ -193,7 +193,7 @@ class ClientConnection:
         try:
             self._transport.start_tls(context, host, timeout_s)
         except ConnectionError as e:
-            # A broker that is shutting down also closes the connection, so a retry may succeed.
+            # Raise a retriable error. The cause may not be TLS, because a broker that is shutting down also closes the connection.
             text = translatable(
                 "{address} closed the connection during the TLS handshake. If it does not use TLS, change security.protocol."
             )

@@ -134,7 +134,7 @@ def remove_members(client: KafkaClient, group: str, name: str | None) -> list[st
 
     def results(response: LeaveGroupResponse) -> list[HasErrorCode]:
         parts: list[HasErrorCode] = [response, *response.members]
-        # An unknown member error means that the member has already left or was removed by an earlier attempt.
+        # Ignore unknown member errors, which mean that the member has already left or was removed by an earlier attempt.
         return [result for result in parts if result.error_code != Errors.UNKNOWN_MEMBER_ID]
 
     with _explained(group):

@@ -101,7 +101,7 @@ def timestamp_at(client: KafkaClient, partition: TopicPartition, offset: int) ->
 
     If that record no longer exists, use the next record in the same batch. Return -1 if there is no such record.
     """
-    # A broker always returns the complete first batch, regardless of the size limit (KIP-74).
+    # A one-byte limit is enough, because a broker always returns the complete first batch, regardless of the size limit (KIP-74).
     topics = by_topic([(partition, {"partition": partition.partition, "fetch_offset": offset, "partition_max_bytes": 1})], "topic")
     response = client.send(client.leader(partition), ApiKey.FETCH, {"replica_id": -1, "topics": topics})
     check(response.error_code)

@@ -21,7 +21,7 @@ def balance(current: Plan, racks: Mapping[int, str | None], replication_factor: 
     :param racks: maps each usable broker to its rack. Replicas are moved off any broker that is not listed.
     :param replication_factor: the new replication factor, or None to keep each partition's current factor.
     """
-    # Partition 0 of every topic comes first, so that the moves are spread over the topics.
+    # Sort by partition number first, so that the moves are spread across topics.
     order = sorted(current, key=lambda partition: (partition.partition, partition.topic))
     plan = {partition: [broker for broker in current[partition] if broker in racks] for partition in order}
     spread = Spread(list(plan.values()), racks, racks.keys())

@@ -102,7 +102,9 @@ def reassign(
 
 
 def reassign_one(client: KafkaClient, partition: TopicPartition, replicas: Sequence[int] | None) -> None:
-    """Reassign one partition. If ``replicas`` is None, cancel the partition's reassignment, which must be in progress."""
+    """Reassign one partition. If ``replicas`` is None, cancel the partition's reassignment instead. There must be a reassignment in
+    progress.
+    """
 
     def attempt() -> None:
         for refusal in alter_reassignments(client, {partition: replicas}).values():

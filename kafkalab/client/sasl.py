@@ -41,7 +41,7 @@ class SaslLogin:
 
             self._tokens = TokenSource(properties, self._options)
         else:
-            self._client()  # Creating a client validates the options.
+            self._client()  # Create a SASL client just to validate the options.
 
     def _client(self) -> SaslClient:
         token = None if self._tokens is None else self._tokens.token()

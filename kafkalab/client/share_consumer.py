@@ -165,7 +165,8 @@ class ShareConsumer:
         epoch, pause_s, interval_s = 0, 0.0, 1.0
         try:
             while not self._leaves.wait(pause_s):
-                # A partition is assigned only after its share state is initialized, so the first responses contain no assignment.
+                # Send heartbeats more often until there is an assignment. A partition is assigned only after its share state is
+                # initialized, so the first responses contain no assignment.
                 pause_s = min(2 * pause_s + BACKOFF_S, interval_s)
                 try:
                     epoch, interval_s = self._send_heartbeat(epoch)

@@ -43,7 +43,8 @@ class TokenSource:
                     self._token = fetch_token(self._properties, self._options)
                 except ConfigError as e:
                     raise AuthenticationFailed(str(e)) from e
-                with suppress(TokenRefused, KeyError, TypeError, OverflowError):  # A token with an unknown lifetime is not reused.
+                # If the token's lifetime cannot be determined, do not reuse the token.
+                with suppress(TokenRefused, KeyError, TypeError, OverflowError):
                     self._renew_at = now + (read_token(self._token or "")[1]["exp"] - now) * USED_SHARE
             return self._token
 

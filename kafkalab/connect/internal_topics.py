@@ -42,7 +42,7 @@ class TopicTail:
         ends = list_offsets(self._client, dict.fromkeys(partitions, LATEST), read_committed=True, partial=True)
         for (_, partition), end in sorted(ends.items()):
             if self._positions.get(partition, 0) > end.offset:
-                # Records were lost, for example in an unclean election.
+                # The log was truncated, for example by an unclean election, so continue from its new end.
                 self._positions[partition] = end.offset
             while (position := self._positions.get(partition, 0)) < end.offset and bytes_max > 0:
                 try:
@@ -99,7 +99,7 @@ class TopicFinder:
         tail, replay = self._samples.setdefault(name, (TopicTail(self._client, name), ConnectReplay()))
         if name in self._stores and self._stores[name] is None:
             return
-        # The principal may not be authorized to read the topic.
+        # Ignore errors, because the principal may not be authorized to read the topic.
         with suppress(BrokerError, PartitionUnavailable):
             for record in tail.new_records(READ_BYTES_MAX if self._stores.get(name) is Store.STATUSES else SAMPLE_BYTES):
                 if name not in self._stores and record.value is None:

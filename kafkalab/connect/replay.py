@@ -152,7 +152,8 @@ class ConnectReplay:
             return None
         status, before = msgspec.convert(value, RunStatus), self._statuses[name].get(task)
         self.worker_ids.add(status.worker_id)
-        # A task's previous worker may report UNASSIGNED after the new worker has started the task.
+        # Ignore an UNASSIGNED status from an older generation. A task's previous worker may report it after the new worker has started the
+        # task.
         if status.state != UNASSIGNED or before is None or before.generation <= status.generation:
             self._statuses[name][task] = status
         detail = " · ".join(filter(None, (status.worker_id, status.root_cause)))
@@ -171,7 +172,8 @@ class ConnectReplay:
         listed = []
         for name, settings in sorted(self._settings.items()):
             statuses = self._statuses[name]
-            # When the task count shrinks, the statuses of tasks that ran on a dead worker remain in the topic.
+            # Ignore tasks beyond the current task count. When the count shrinks, the statuses of tasks that ran on a dead worker remain in
+            # the topic.
             tasks = {number: status for number, status in statuses.items() if 0 <= number < self._task_counts.get(name, 0)}
             topics, offsets = tuple(sorted(self._topics[name])), tuple(sorted(self._offsets[name].items()))
             listed.append(Connector(name, settings, statuses.get(-1, RunStatus()), tasks, topics, offsets))

@@ -34,7 +34,7 @@ NO_WORKER: Final = translatable("No worker is reachable. See the Workers tab for
 
 
 class WorkerSighting(NamedTuple):
-    """What the app already knows about a Connect worker group. This is the input for each refresh of the group's state."""
+    """The information that the app already has about a Connect worker group. This is the input for each refresh of the group's state."""
 
     urls: Sequence[str]
     topics: Collection[str]

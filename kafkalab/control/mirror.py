@@ -151,7 +151,7 @@ class LabMirror(ClusterProxy):
                     self._apply_frame(frame)
 
     def _with_reachable_addresses(self, facts: HostFacts) -> HostFacts:
-        """Use a container's published listener, because the lab's own listener may be reachable only inside the container."""
+        """Use the container's published addresses, because the lab's own listener may be reachable only inside the container."""
         if self._lab.source != PUBLISHED:
             return facts
         servers = self._lab.bootstrap_servers

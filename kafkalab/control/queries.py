@@ -171,7 +171,7 @@ class ControlQueries:
     def schema_registry(self) -> dict[str, str]:
         """Return the schema registry's ``url``, and ``basic.auth.user.info`` if it needs a login. Empty if the registry is off."""
         config = self._cluster.schema_registry_config() if self._cluster.schema_registry_url else {}
-        # The password is also the Kafka super user's password, so it is never sent to another machine.
+        # Include the password only if the API listens on loopback, because it is also the Kafka super user's password.
         return {name: value for name, value in config.items() if name == "url" or self._service.is_loopback}
 
     @query()

@@ -160,7 +160,7 @@ class RegistryService:
         from kafkalab.control.registry_failures import FailureReporter
         from kafkalab.registry.store import Store
 
-        # The store may hold a write whose outcome is still unknown, so it must outlive the listener.
+        # Reuse the store if the listener is restarted, because the store may be tracking a write whose outcome is still unknown.
         if self._store is None:
             level = self.cluster.options.schema_registry_compatibility
             self._store = Store(self.cluster.admin.open_client(STORE_TIMEOUT_S), self.cluster.replicas, self._report, level)

@@ -57,7 +57,7 @@ class TelemetryStream:
         yield encode_message(StreamMessage(_encoded(self._current_state(reader)), facts, current_layouts()))
         while True:
             await asyncio.sleep(FRAME_INTERVAL_S)
-            # Empty frames are sent too, because they tell the reader that it has seen the effects of its last command.
+            # Send empty frames too. They confirm to the client that it has received every change caused by its last command.
             message = StreamMessage(_encoded(_next_frame(reader)))
             if self._service.cluster.node_ids != facts.node_ids:
                 message.facts = facts = self._facts()
@@ -72,7 +72,7 @@ class TelemetryStream:
         facts = self._service.facts()
         if self._service.is_loopback:
             return facts
-        # Credentials are never sent over the network.
+        # Omit the credentials, so that they are never sent over the network.
         return replace(facts, access=ClusterAccess(facts.bootstrap_servers, protocol=facts.access.protocol))
 
 

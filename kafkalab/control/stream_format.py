@@ -56,7 +56,7 @@ def read_messages(source: BufferedIOBase) -> Iterator[StreamMessage]:
 
 def _encode_custom(value: object) -> object:
     if isinstance(value, Path):
-        # The reader has a different working directory.
+        # Send an absolute path, because the receiving process has a different working directory.
         return str(value.absolute())
     if isinstance(value, ClientSecurity):
         return value.properties

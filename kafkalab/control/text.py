@@ -51,7 +51,8 @@ def _text(result: object) -> str:
             footer = [f"{result.total:,} requests match. For the next page, add after={result.next}"] if result.next else []
             return _text([*map(line_of, result.requests), *footer])
         case TopicLedger():
-            # The ledger's own wording cannot be changed, because it appears in text command replies that scripts parse.
+            # Reword the text here rather than in the ledger, because the ledger's wording appears in text command replies that scripts
+            # parse.
             return str(result).replace("at least 0 ", "0 known to be ")
         case ClusterSnapshot():
             return _cluster(result)
@@ -69,7 +70,7 @@ def _entry(key: str, value: object) -> object:
         return f"{key}: {' '.join(f'{name}={item}' for name, item in value.items())}"
     if isinstance(value, list | tuple):
         return f"{key}: {_commas(value)}"
-    # Other values, such as Java processes, include their own name.
+    # Omit the key for other values, such as Java processes, because their text already includes their name.
     return f"{key}: {value}" if isinstance(value, str | int) else value
 
 

@@ -99,7 +99,7 @@ class ReadBatch:
 
     def has_bytes_of(self, other: ReadBatch) -> bool:
         is_alike = self.is_whole and other.is_whole and self.header.base_timestamp == other.header.base_timestamp
-        # Memory views are compared item by item, which is much slower than comparing bytes.
+        # Convert to bytes first, because memoryviews are compared item by item, which is much slower.
         return is_alike and len(self.data) == len(other.data) and bytes(self.data[HEADER_BYTES:]) == bytes(other.data[HEADER_BYTES:])
 
 

@@ -90,6 +90,6 @@ def save_bookmarks(target: KafkaClient, group: str, bookmarks: Mapping[TopicPart
 
 def _encode(bookmark: Bookmark) -> str:
     fields = bookmark._asdict()
-    # Older versions reject unknown keys inside "bookmark", but ignore unknown sibling keys.
+    # Store "restore" outside "bookmark". Older versions reject unknown keys inside "bookmark", but ignore unknown top-level keys.
     restore = fields.pop("restore")
     return json.dumps({"format": FORMAT, "bookmark": fields, "restore": restore})

@@ -185,7 +185,7 @@ class _CopyRun:
         with ThreadPoolExecutor(WORKERS, "kafkalab-copy") as pool:
             try:
                 running = {pool.submit(guarded, item) for item in items}
-                # On Windows, Ctrl+C does not interrupt a wait that has no timeout.
+                # Wait with a timeout, because on Windows, Ctrl+C does not interrupt an indefinite wait.
                 while running:
                     running = wait(running, PROGRESS_EVERY_S).not_done
             except KeyboardInterrupt as interrupt:
@@ -219,8 +219,9 @@ class _CopyRun:
         if any(topic.ranges for topic in plan.topics):
             with at(TARGET, plan.bookmark_group):
                 bookmarks = load_bookmarks(target, plan.bookmark_group)
-        # These clients ignore cancellation. If a topic were created without saving its bookmarks, the next run would not know that this
-        # copy created it. Topic creation has its own client, so that throttling does not delay saving the bookmarks of other topics.
+        # These clients ignore cancellation, so that creating a topic and saving its bookmarks cannot be separated. If a topic were created
+        # without saving its bookmarks, the next run would not know that this copy created it. Topic creation has its own client, so that
+        # throttling does not delay saving the bookmarks of other topics.
         with plan.target.client(TIMEOUT_S, None) as creator, plan.target.client(TIMEOUT_S, None) as writer:
             creator.on_wait = self._on_wait
             self._each(

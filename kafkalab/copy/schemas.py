@@ -139,7 +139,7 @@ class _SchemaPlanner:
         if len(ids) == MISSES_MAX:
             text = translatable("{subject}: the search for schemas stopped after {count} IDs that the source registry does not have.")
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
-        # Without a subject, the data is probably in another binary format.
+        # Report a difference only if the subject exists. Otherwise, the data is probably in another binary format.
         if self._source.numbers(subject):
             self._plan.differences.append(self._plan.notes[-1])
 

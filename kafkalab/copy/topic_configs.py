@@ -153,7 +153,7 @@ class ConfigPlanner:
 
     def _read_defaults(self, topic: CopiedTopic) -> TargetDefaults:
         if self._defaults is None:
-            # A topic creation policy may reject a topic that uses only default configs.
+            # Ignore a rejection, because a topic creation policy may not allow a topic that uses only default configs.
             with suppress(BrokerError):
                 result = self._dry_run(topic, self._options.replication_factor or -1, {})
                 if configs := {config.name: config.value or "" for config in result.configs or ()}:

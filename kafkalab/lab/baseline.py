@@ -1,7 +1,7 @@
 """Resets a cluster between tests. A new cluster's metadata is saved as a *baseline*, and is later restored by writing metadata records.
 
-These records go through the controller's queue and the quorum like any other metadata records. Admin requests are not used, because an ACL,
-quota or config left behind by a test could cause them to be rejected.
+These records go through the controller's queue and the quorum like any other metadata records. Admin requests are not used, because they
+could be rejected due to an ACL, quota or config left behind by a test.
 
 Functions that take a node run on that node's thread, through ``Runner.visit``.
 """
@@ -52,7 +52,7 @@ class Baseline(NamedTuple):
 
 
 class Usage(NamedTuple):
-    """Describes the client state that remains on a node, namely topic records and group members."""
+    """The state that clients have left behind on a node: records in topics, and group members."""
 
     written: frozenset[str]
     """The topics that contain records."""
@@ -91,7 +91,8 @@ def read_usage(topics: Collection[str], node: KafkaNode) -> Usage:
         if (partition := replicas.partition(TopicPartition(name, number))) is not None and partition.log.log_end_offset
     )
     known = [(shard.context.topic_partition.topic, group) for shard in groups.runtime.shards.values() for group in shard.all_groups]
-    # Treat the offsets topic as used if any group exists. A group writes nothing to that topic until its first rebalance completes.
+    # Treat the offsets topic as used if any group exists, even if the topic is empty. A group writes nothing to that topic until its first
+    # rebalance completes.
     return Usage(written | {topic for topic, _ in known}, any(group.members for _, group in known))
 
 

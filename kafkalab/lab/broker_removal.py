@@ -107,7 +107,7 @@ class BrokerRemoval:
                 with self._admin.task(
                     translatable("Moving replicas off broker {broker_id}").format(broker_id=self._broker_id), self._request_s
                 ) as client:
-                    # A topic that has since been deleted needs no reassignment.
+                    # Ignore topics that were deleted after the plan was computed.
                     reassign(client, moves, ignored=Errors.UNKNOWN_TOPIC_OR_PARTITION)
             if self._wait_for_levels(self._is_empty, min(REPLAN_S, seconds_left(self._deadline))):
                 return
@@ -119,14 +119,15 @@ class BrokerRemoval:
 
     def _unregister(self) -> None:
         if self._supervisor.node(self._broker_id).plan.mode is MetadataMode.ZOOKEEPER:
-            # In ZooKeeper mode, the registration is an ephemeral znode that is deleted when the broker's session ends.
+            # There is nothing to unregister in ZooKeeper mode. The registration is an ephemeral znode that is deleted when the broker's
+            # session ends.
             return
         with self._admin.task(
             translatable("Unregistering broker {broker_id}").format(broker_id=self._broker_id), self._request_s
         ) as client:
             ask_controller(client, ApiKey.UNREGISTER_BROKER, {"broker_id": self._broker_id}, done=Errors.BROKER_ID_NOT_REGISTERED)
-        # Wait until telemetry shows the broker as unregistered. By then, telemetry also includes every partition that could have been
-        # assigned to the broker.
+        # Wait until telemetry shows the broker as unregistered. No new replicas can be assigned to the broker after that, so telemetry then
+        # includes all of its partitions.
         self._wait_for_levels(lambda levels: BrokerKey(self._broker_id) not in levels, REQUEST_S_MIN)
 
     @property

@@ -270,8 +270,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
     def _await_active_controller(self) -> None:
         """Wait briefly until a controller is active and has loaded the broker registrations.
 
-        All nodes share the GIL, so starting brokers with many logs too early would delay the controller election. The session timeouts of
-        previously killed brokers start only after that election, so those sessions would also expire later.
+        All nodes share the GIL, so starting brokers with many logs too early would delay the controller election. It would also delay the
+        expiry of previously killed brokers' sessions, because their timeouts start only after the election.
         """
         with self._levels_until(time.monotonic() + ACTIVE_CONTROLLER_WAIT_S, kinds=(BrokerKey,)) as versions:
             for brokers in versions:
@@ -305,7 +305,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             with self._admin.task(translatable("Creating topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
                 create_topic(client, READY_TOPIC, 1, min(3, brokers), config)
         except RequestRejected as e:
-            # An earlier run may have exited before deleting the topic.
+            # The topic may already exist if an earlier run exited before deleting it.
             if e.error is not Errors.TOPIC_ALREADY_EXISTS:
                 raise
         try:
@@ -806,7 +806,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _spec_of(self, cluster: ClusterPlan, node_plan: NodePlan) -> NodeSpec:
         assert self._data_dir is not None, "nodes have a folder"
-        # Once a controller has been added, the initial voter list is out of date. Added nodes must then discover the current voters.
+        # Once a controller has been added, the initial voter list is out of date. Nodes that were added after cluster creation must then
+        # discover the current voters.
         finds_voters = node_plan.has_joined and any(node.has_joined for node in cluster.controllers)
         is_server = ZOOKEEPER in node_plan.roles
         return NodeSpec(

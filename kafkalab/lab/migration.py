@@ -140,7 +140,8 @@ class ClusterMigration:
             self._obstacle = ""
             first = choose(self._modes)
             self._check_all_brokers_present()
-            # Unused controllers can be removed even if they never became healthy.
+            # Do not wait for a healthy cluster if the rollback only removes unused controllers. Those controllers may never have become
+            # healthy.
             if first is None or first.step is not MigrationStep.REMOVE_CONTROLLERS or not is_untouched(self._modes):
                 self._start_nodes_that_are_down()
                 self._settle(timeout)
@@ -288,8 +289,8 @@ class ClusterMigration:
             return translatable("no broker is currently the controller")
         ignored = set(modes.ensemble)
         if awaited is DriverState.WAIT_FOR_BROKERS and state is not awaited:
-            # Do not wait for brokers that are still in plain ZooKeeper mode. The KRaft quorum has taken over, and cannot serve them until
-            # they have migration enabled.
+            # Do not wait for brokers that are still in plain ZooKeeper mode. The KRaft quorum has taken over, and cannot manage those
+            # brokers until migration is enabled on them.
             ignored |= {node_id for node_id, mode in modes.brokers.items() if mode is MetadataMode.ZOOKEEPER}
         nodes = [node for node in self._supervisor.facts() if node.node_id not in ignored]
         return why_unhealthy(nodes, levels, partitions=True, only_running=False)

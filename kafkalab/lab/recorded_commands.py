@@ -95,7 +95,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
             if self._record.path is None:
                 save_recording(Path(path), self._recorder.snapshot(), requests)
             elif not self._recorder.save_copy(Path(path)):
-                # Recording has ended, so the file no longer changes.
+                # Recording has ended and the file no longer changes, so it is safe to copy directly.
                 check_writable(Path(path))
                 shutil.copyfile(self._record.path, path)
         except (RecordingError, OSError) as e:

@@ -48,7 +48,7 @@ class ClusterReset:
                 cluster.jump_clock(node_id, -clock.offset_seconds)
             if node.faults:
                 cluster.heal_disk(node_id)
-                # A failed log directory stays offline until its node restarts.
+                # Kill the node so that it is restarted below. A failed log directory stays offline until its node restarts.
                 if not self._supervisor.is_down(node_id):
                     cluster.kill(node_id)
         # Start the controllers first, because brokers cannot finish starting without them.
@@ -61,7 +61,7 @@ class ClusterReset:
         """Restore the saved metadata, and clear all recorded client activity. Any injected faults must be removed first."""
         cluster, baseline = self._cluster, self._baseline
         usages = self._visit_all(partial(read_usage, list(baseline.topics)))
-        # An unclosed consumer would rejoin its group and take partitions from the next test's consumers.
+        # Check for consumers that are still open. They would rejoin their group and take partitions from the next test's consumers.
         if any(usage.has_members for usage in usages):
             raise HostError(translatable("The cluster cannot be reset while a group has members. Close all consumers first."))
         if self._ask_controller(read_baseline).structure != baseline.structure:
@@ -71,8 +71,8 @@ class ClusterReset:
         self._visit_all(partial(restore, baseline, {topic for usage in usages for topic in usage.written}))
         if self.settle() != baseline:
             raise HostError(_NOT_SETTLED)
-        # When a coordinator resigns, it leaves its group gauges in place for the next coordinator to update. After a reset, the groups no
-        # longer exist, so their gauges would remain stale forever.
+        # Remove the group gauges. When a coordinator resigns, it leaves them in place for the next coordinator to update. After a reset,
+        # the groups no longer exist, so their gauges would remain stale forever.
         coordinator_keys = key_classes(Lifetime.COORDINATOR)
         self._hub.forget(key for key in self._hub.levels() if type(key) in coordinator_keys)
         cluster.clear_applications()

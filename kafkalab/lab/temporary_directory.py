@@ -73,7 +73,7 @@ def _remove_if_abandoned(path: Path) -> None:
         return
     lock = DirLock(path, file_name=OWNER_LOCK_FILE)
     try:
-        # A node that runs in a separate process can outlive the directory's owner.
+        # Check the node locks too, because a node that runs in a separate process can outlive the directory's owner.
         node_locks = [*path.glob(LOCK_FILE), *path.glob(f"*/{LOCK_FILE}")]
         if not any(DirLock.holder(lock_file.parent) for lock_file in node_locks) and _is_marked(path):
             _remove(path, lock)

@@ -54,7 +54,7 @@ class LessonEntry:
     directory.
     """
     problem: str = ""
-    """The error that was found in the lesson file while building the catalog, if any. Other errors are not detected until :meth:`read` is
+    """The error found in the lesson file while the catalog was being built, if any. Other errors are not detected until :meth:`read` is
     called.
     """
 

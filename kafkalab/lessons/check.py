@@ -24,8 +24,8 @@ UNDONE_S: Final = 0.3
 added to this wait.
 """
 REJECTED_S: Final = 1.5
-"""How long the checker keeps watching a step after a wrong solution has been rejected with an explanation. The wait is extended by the
-step's ``steady`` time. The step must not complete during this period.
+"""How long the checker continues to monitor a step after a wrong solution has been rejected with an explanation. The wait is extended by
+the step's ``steady`` time. The step must not complete during this period.
 """
 
 OnChange = Callable[[LessonView], None]
@@ -109,7 +109,8 @@ def _prove_step(play: LessonPlay, ending: threading.Event) -> None:
     wrong_solutions = [wrong for wrong in step.wrong_solutions if not wrong.needs_restart]
     for wrong in wrong_solutions:
         _prove_rejected(play, wrong, ending)
-    # If the last wrong solution has no undo commands, its warning stays visible until the correct solution takes effect.
+    # Ignore the warnings that are already showing. If the last wrong solution has no undo commands, its warning stays visible until the
+    # correct solution takes effect.
     with _collecting_alarms(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
         _apply_solution(play, ending)
     _prove_solved(play)

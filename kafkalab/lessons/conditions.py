@@ -34,7 +34,7 @@ class LessonComparison:
         if self.sign in ("has", "lacks"):
             return value is not None and (wanted in as_text(value).split(",")) == (self.sign == "has")
         if self.sign == "=" and value is None and not self.wanted.is_fixed:
-            # Two missing values, such as offsets from a dead leader, do not compare equal.
+            # Do not treat two missing values as equal. Values can be missing if, for example, the partition leader is down.
             return False
         is_equal = as_text(value) == wanted if left is None or right is None else left == right
         return is_equal == (self.sign == "=")

@@ -39,7 +39,7 @@ def equivalents(orders: Sequence[LessonOrder], situation: Situation) -> tuple[st
                 tools += [code.tools] if call.name == "write" and code.tools else [comment, code.tools]
                 python.append(code.python or comment)
     except ValueError:
-        # One command depends on the result of an earlier command, which has not run yet.
+        # The code cannot be generated yet, because one command depends on the result of an earlier command that has not run.
         return "", ""
     return "\n".join(filter(None, tools)), "\n".join(python)
 

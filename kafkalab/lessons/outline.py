@@ -156,7 +156,7 @@ def _no_title(path: Path, line: int) -> LessonError:
 
 def _read_lines(path: Path) -> list[str]:
     try:
-        # Opening a named pipe would block until a writer connects.
+        # Accept only regular files. Opening a named pipe would block until a writer connects.
         if not path.is_file():
             raise LessonError(path, 0, translatable("The file does not exist."))
         with path.open("rb") as file:
@@ -185,7 +185,7 @@ def translation_of(path: Path, language: str) -> Path | None:
 
 
 def is_in_its_folder(path: Path) -> bool:
-    """Whether a file exists and is not a link to another directory."""
+    """Whether a file exists and is not a symbolic link to a file in another directory."""
     try:
         return path.is_file() and path.resolve().parent == path.parent.resolve()
     except OSError:

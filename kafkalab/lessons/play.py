@@ -248,8 +248,8 @@ class LessonPlay:
         self._is_manual_action = bool(step.do)
         if step.has_actions:
             self._since, self._deed_at_ms = self._now, time.time() * 1000
-        # If a step has a button, clicking it normally starts the countdown. A countdown that is triggered by a condition does not wait for
-        # the click, because the learner can also satisfy the condition manually.
+        # If a step has a button, clicking it normally starts the countdown. A countdown that is triggered by a condition is set up
+        # immediately instead, because the learner can satisfy the condition without clicking the button.
         if step.countdown is not None and not step.test and (not step.button or step.countdown.after is not None):
             self._countdown = step.countdown
         if step.prepare:
@@ -282,7 +282,7 @@ class LessonPlay:
     def _pointed_command(self) -> Call | None:
         for order in self.step.do:
             if isinstance(order, CommandOrder) and order.words[:1] == self.step.point[:1]:
-                # The command may depend on the result of an earlier command, which has not run yet.
+                # Ignore the error, because the command may depend on the result of an earlier command that has not run yet.
                 with suppress(ValueError):
                     return order.call(self.situation)
         return None
@@ -291,7 +291,7 @@ class LessonPlay:
         step = self.step
         self._countdown = None
         if self._is_manual_action:
-            # The replay skips the time that the learner spent reading and typing, because nothing happens during that period.
+            # Start the replay shortly before the step was completed. This skips the idle time that the learner spent reading and typing.
             lead_s = REPLAY_LEAD_S + step.steady_s + (step.countdown.seconds if step.countdown else 0)
             self._deed_at_ms = max(self._deed_at_ms, (time.time() - lead_s) * 1000)
         self._look(is_exact=True)

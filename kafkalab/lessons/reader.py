@@ -152,8 +152,8 @@ def _check_labels(path: Path, section: SourceSection) -> None:
             word = _LIKE_A_LABEL.match(paragraph.text)
             if word is None or paragraph.is_item:
                 continue
-            # Do not flag the newer keys. Lessons written before those keys were introduced may use the same words to start an ordinary
-            # paragraph.
+            # Exempt the keys that were added to the lesson format later. Older lessons may start an ordinary paragraph with one of those
+            # words.
             if word[1] in (*HEAD_KEYS, *STEP_KEYS) and word[1] not in (*_SOLUTION_KEYS, "form", "controls"):
                 text = translatable("'{key}:' must be inside a ```lesson block.")
                 raise LessonError(path, paragraph.line, text.format(key=word[1]))
@@ -426,7 +426,7 @@ class SectionReader:
 def _check_link(link: str) -> None:
     scheme, _, target = link.partition(":")
     if scheme == "term":
-        # There is no glossary if KafkaLab was installed without the manual.
+        # Accept any term if there is no glossary, which happens when KafkaLab is installed without the manual.
         _read_word(target, glossary() or [target])
     elif scheme == "lesson":
         _read_word(target, COURSE_IDS)

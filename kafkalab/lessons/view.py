@@ -66,7 +66,7 @@ class StepView:
     choices: tuple[Text, ...] = ()
     chosen: int | None = None
     right: int | None = None
-    """The index of the correct choice, set once the step is complete. None if the actual outcome did not match that choice."""
+    """The index of the correct choice, set once the step is complete. None if the step did not have the expected outcome."""
     button: str = ""
     can_do: bool = False
     can_test: bool = False

@@ -52,7 +52,7 @@ def parse_time(text: str, now_ms: int, zone: tzinfo | None = None) -> int:
     if found_ms is None:
         message = translatable("“{text}” is not a time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
         raise TimeError(message.format(text=text.strip()))
-    # Negative timestamps are special values in Kafka's protocol.
+    # Clamp to 0, because negative timestamps have special meanings in Kafka's protocol.
     return max(0, found_ms)
 
 

@@ -100,7 +100,7 @@ class Entry(NamedTuple):
 
 
 BARRIER: Final = Entry({"keytype": "NOOP", "magic": 0}, None)
-"""A no-op record. Once it is acknowledged, all earlier records can be read."""
+"""A no-op record. Once the broker has acknowledged this record, all earlier records in the topic can be read."""
 
 
 def schema_entry(version: Version) -> Entry:

@@ -64,7 +64,7 @@ def pin_references(state: State, content: Content, *, deleted: bool) -> Content:
 
 
 def invalid_schema(reason: str) -> RegistryError:
-    """Build the error for an invalid schema. Client test suites match the first two words of the message."""
+    """Build the error for an invalid schema. The test suites of client libraries depend on the first two words of the message."""
     return RegistryError(Code.INVALID_SCHEMA, f"Invalid schema: {reason}")
 
 

@@ -47,7 +47,8 @@ class RestApi:
         """
         try:
             segments = [unquote_to_bytes(segment).decode() for segment in raw_path.strip(b"/").split(b"/")]
-            if segments[:2] == ["apis", "ccompat"]:  # Apicurio Registry serves this API under /apis/ccompat/VERSION.
+            # Also accept the /apis/ccompat/VERSION prefix, under which Apicurio Registry serves this API.
+            if segments[:2] == ["apis", "ccompat"]:
                 segments = segments[3:] or [""]
         except UnicodeError:
             raise RegistryError(HTTPStatus.BAD_REQUEST, "The path is not valid UTF-8.") from None
@@ -56,7 +57,8 @@ class RestApi:
                 if (handler := handlers.get("GET" if method == "HEAD" else method)) is None:
                     raise RegistryError(HTTPStatus.METHOD_NOT_ALLOWED, f"This path supports only {', '.join(handlers)}.")
                 return handler(self, Request(values, query, body))
-        # Recent serializers first request /associations. This response makes them use the subject TOPIC-key or TOPIC-value.
+        # Recent serializers first request /associations. When they receive this 404 response, they fall back to the subject TOPIC-key or
+        # TOPIC-value.
         raise RegistryError(HTTPStatus.NOT_FOUND, "HTTP 404 Not Found")
 
     # --- schemas ---------------------------------------------------------------------------------

@@ -60,7 +60,7 @@ class Store:
         self._producer = Producer(TOPIC, Codec.NONE)
         self._state = State(0, default_level)
         self._loaded: State | None = None
-        """The state that readers may use, or None if they have to read the topic first."""
+        """The cached state, or None if the topic has to be read first."""
         self._topic_id: UUID | None = None
         self._next_offset = 0
 
@@ -128,7 +128,7 @@ class Store:
             self._topic_id, self._producer = topic_id, Producer(TOPIC, Codec.NONE)
             self._rewind()
         self._complete_write()
-        # A new leader's high watermark can lag behind, so only a write reveals the real end of the topic.
+        # Write a no-op record to find the true end of the topic, because a new leader's high watermark can lag behind.
         end_offset = self._write([BARRIER])
         if end_offset <= self._next_offset:
             _log.warning("The topic %s has lost records. The schema registry is reloading it.", TOPIC)
@@ -138,13 +138,13 @@ class Store:
                 end_offset = self._write([id_mark(self._state.max_id)])
             self._next_offset = list_offsets(self._client, {_PARTITION: EARLIEST})[_PARTITION].offset
         if end_offset == self._next_offset + 1:
-            self._next_offset = end_offset  # The barrier is the only new record.
+            self._next_offset = end_offset  # The no-op record just written is the only new record, so there is nothing to read.
         self._read_until(end_offset)
         self._loaded = self._state
         return self._state
 
     def _rewind(self) -> None:
-        # Keep the highest id, because clients may have cached schemas that no longer exist.
+        # Keep the highest id so that ids are not reused. Clients may have cached schemas that no longer exist.
         self._loaded, self._state, self._next_offset = None, State(self._state.max_id, self._state.default_level), 0
 
     def _complete_write(self) -> None:

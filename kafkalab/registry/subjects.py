@@ -36,7 +36,7 @@ class IncompatibleSchema(RegistryError):
 
     def __init__(self, subject: str, level: str, problems: Sequence[Incompatibility]) -> None:
         details = " ".join(map(str, problems))
-        # Clients and their tests match the start of this message.
+        # Client libraries and their tests depend on the start of this message.
         summary = f"Schema being registered is incompatible with an earlier schema of '{subject}' ({level})."
         super().__init__(Code.INCOMPATIBLE, f"{summary} {details}")
         self.problems = problems

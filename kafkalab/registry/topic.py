@@ -15,7 +15,9 @@ from kafkalab.engine.common.texts import translatable
 TOPIC: Final = "_schemas"
 _POLICY: Final = "cleanup.policy"
 _CONFIG: Final = {_POLICY: "compact", "flush.messages": "1", "unclean.leader.election.enable": "false"}
-"""These configs keep an acknowledged schema safe from retention, power loss and unclean elections, whatever the broker defaults are."""
+"""These configs prevent an acknowledged schema from being lost to retention, power loss or an unclean election, regardless of the broker
+defaults.
+"""
 
 
 def create_if_missing(client: KafkaClient, replicas: int) -> TopicMetadata:

@@ -388,8 +388,8 @@ def _run(
     for client in clients:
         if client.unexpected:
             world.fail("unexpected refusal", f"{client.name}: {client.unexpected[0]} (of {len(client.unexpected)})")
-    # An out-of-range offset is a failure, except for group members. A member does not know the leader epoch before its first fetch, so it
-    # may fetch from a former leader whose log is shorter.
+    # Fail the run if a consumer's offset was out of range. Group members are exempt. A member does not know the leader epoch before its
+    # first fetch, so it may fetch from a former leader whose log is shorter.
     for consumer in readers:
         if consumer.out_of_range:
             world.fail("offset out of range", f"{consumer.name}: {consumer.out_of_range[0]} (of {len(consumer.out_of_range)})")

@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 _FIXTURES: Final = ("kafkalab", "kafkalab_session")
 _running: Final[dict[str, Lab]] = {}
-"""The running clusters, keyed by fixture name. A test's arguments are not a reliable source, because they omit the cluster when a dependent
-fixture has failed.
+"""The running clusters, keyed by fixture name. The clusters cannot be looked up in a test's arguments, because the arguments omit the
+cluster when a dependent fixture has failed.
 """
 
 
@@ -133,7 +133,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 
 
 def pytest_runtest_teardown(item: pytest.Item) -> None:
-    # This runs before fixture teardown. Otherwise, closing a client could block on a request that a fault injection rule is holding.
+    # Remove the fault injection rules before fixture teardown. Otherwise, closing a client could block on a request that a rule is holding.
     for _, lab in _labs_of(item):
         lab.clear_rules()
 
@@ -169,7 +169,7 @@ def _labs_of(item: pytest.Item) -> list[tuple[str, Lab]]:
         return []
     from kafkalab.lab.api import Lab
 
-    # A project may define its own fixture with the same name.
+    # Check the type, because a project may define its own fixture with the same name.
     return [(name, lab) for name, lab in used if isinstance(lab, Lab)]
 
 

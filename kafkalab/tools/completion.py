@@ -89,7 +89,8 @@ def reply(shell: str, line: str, own_commands: Callable[[], ToolCommand]) -> str
     :param own_commands: builds the command definition of ``kafkalab`` itself. This is slow, so it is not called when completing a Kafka
         tool.
     """
-    # shlex is unsuitable here: a quote may still be open, and backslashes are path separators on Windows. NUL marks the cursor.
+    # shlex is unsuitable here: a quote may still be open, and backslashes are path separators on Windows. A NUL character is appended to
+    # mark the cursor position.
     found = re.findall(r"""(?:"[^"]*"?|'[^']*'?|\S)+""", line.replace("\\\n", " ") + "\0")
     *words, typed = (re.sub(r"[\"'\0]", "", word) for word in found)
     name = tool_of_program(words.pop(0)) if words else None
@@ -98,7 +99,7 @@ def reply(shell: str, line: str, own_commands: Callable[[], ToolCommand]) -> str
     tool = own_commands() if name is None else load(name)
     command = next((tool.subcommands[word] for word in words if word in tool.subcommands), tool)
     candidates = _candidates(command, [*command.options, *(tool.all_options if name else ())], words, typed)
-    # bash treats "=" and ":" as word separators.
+    # bash treats "=" and ":" as word separators, so complete only the text after the last separator.
     skipped = max(map(typed.rfind, "=:")) + 1 if shell == "bash" else 0
     return "".join(
         f"{word[skipped:]}\t{text}\n" for word, text in sorted(candidates.items()) if word.startswith(typed) and word.isprintable()

@@ -81,7 +81,7 @@ def _send_update(call: ToolCall, levels: Mapping[str, int]) -> dict[str, ToolErr
     response = client.ask_controller(ApiKey.UPDATE_FEATURES, body)
     if response.error_code:
         return dict.fromkeys(levels, refusal(response.error_code, response.error_message))
-    # Only response versions 0 and 1 include per-feature results.
+    # Only versions 0 and 1 of the response include per-feature results.
     return {
         result.feature: refusal(result.error_code, result.error_message) for result in getattr(response, "results", ()) if result.error_code
     }

@@ -28,8 +28,8 @@ _FIRST_VERSIONS: Final = {-3: 7, -4: 8, -5: 9, -6: 11}
 """The minimum ListOffsets version for each special timestamp. An older broker would treat these values as real timestamps."""
 _ALL: Final = range(2**31)
 _SECONDS: Final = range(10**9, 10**10)
-"""Timestamps in this range were probably given in seconds instead of milliseconds. As seconds, they cover the years 2001 to 2286. As
-milliseconds, they all fall in early 1970.
+"""Timestamps in this range were probably given in seconds instead of milliseconds. Read as seconds, they cover the years 2001 to 2286. Read
+as milliseconds, they all fall in early 1970.
 """
 
 

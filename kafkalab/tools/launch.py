@@ -89,7 +89,7 @@ def _stray_words(words: Sequence[str]) -> str:
 def _help(name: str, tool: ToolCommand, call: ToolCall) -> int:
     from kafkalab.tools.frame.usage import help_lines
 
-    # Kafka's scripts that use jopt-simple treat --help as a failure.
+    # Match Kafka's scripts: those that use jopt-simple exit with a failure status after --help.
     succeeds = call.has("help") and (tool.argparse or call.program.startswith("kafkalab"))
     for line in help_lines(call.program, TOOLS[name], tool, call.subcommand):
         call.terminal.write(sys.stdout if succeeds else sys.stderr, line, "bold" if line.endswith(":") else None)

@@ -47,7 +47,7 @@ class _ShareGroups(NewerGroupTool):
 
     def deletion_error(self, group: str) -> ToolError | None:
         obstacle = super().deletion_error(group)
-        # If the group is not a share group, Kafka's share group tool reports it as not found. The streams group tool behaves differently.
+        # Report a group of another type as not found. Kafka's share group tool does this, unlike its streams group tool.
         return obstacle if obstacle is None or obstacle.error else refusal(Errors.GROUP_ID_NOT_FOUND, obstacle.message, hint=obstacle.hint)
 
     def _offsets(self, group: str) -> dict[TopicPartition, Any]:
@@ -103,7 +103,7 @@ class _ShareGroups(NewerGroupTool):
             if self.active_state(group):
                 raise refusal(Errors.NON_EMPTY_GROUP, f"Share group '{group}' is not empty.", hint=STOP_MEMBERS)
         except ToolError as e:
-            # Kafka's tool exits with status 1 only for these failures.
+            # Raise a usage error to exit with status 1. Kafka's tool uses that status only for these failures.
             raise UsageError(e.message, hint=e.hint, error=e.error) from e
         before = self._offsets(group) if not topics or self.call.has("to-current") else {}
         starts = {partition: Committed(result.start_offset) for partition, result in before.items() if result.start_offset >= 0}

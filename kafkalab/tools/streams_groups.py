@@ -114,7 +114,8 @@ class _StreamsGroups(NewerGroupTool):
             if self.call.has("state"):
                 if not group.members:
                     self.call.print(f"\nError: Streams group '{group.group_id}' has no active members.", style="warning")
-                # Brokers and tools before 4.4 do not report an assignor.
+                # Omit the ASSIGNOR column if no assignor is reported, as with brokers before Kafka 4.4. Kafka's tool also has no such
+                # column before 4.4.
                 columns = _STATE_COLUMNS if group.assignor_name else _STATE_COLUMNS.replace("ASSIGNOR:15+, ", "")
                 self.table(columns, [{**self.state_row(group, " "), "ASSIGNOR": group.assignor_name}], gap=False)
             elif not group.members:

@@ -34,7 +34,7 @@ def run(call: ToolCall) -> int:
             print_event("shutdown_requested")
     print_event("shutdown_complete")
     if not stop.status:
-        # Kafka's shutdown hook prints this after a normal exit too.
+        # Kafka's tool prints this event from its shutdown hook, so the event also appears after a normal exit.
         print_event("shutdown_requested")
     return stop.status
 

@@ -47,7 +47,7 @@ def run(call: ToolCall) -> int:
         print_event("startup_complete")
         for index in sender.paced(count, throughput):
             key, value = None if keys is None else str(index % keys if keys > 0 else index), f"{prefix}{index}"
-            # librdkafka treats 0 as the current time.
+            # librdkafka replaces a timestamp of 0 with the current time, so an explicit timestamp must be at least 1.
             timestamp = 0 if create_time_ms < 0 else max(1, create_time_ms + (int((time.perf_counter() - began) * 1000) if index else 0))
             sent += 1
             try:

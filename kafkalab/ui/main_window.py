@@ -296,7 +296,7 @@ class MainWindow(QMainWindow):
             if changes.touches(Part.NODES, Part.TOPICS):
                 self.top_bar.bootstrap.set_address(self.context.bootstrap)
                 self.top_bar.set_open(self.gateway.is_open())
-            # The sidebar and the inspector both show how long ago a node went down.
+            # Update the sidebar and the inspector together, because both show how long ago a node went down.
             if changes.parts <= _TRAFFIC_PARTS and not is_tick:
                 # Diagnosing every row is expensive, so the warning symbols are not updated until the next periodic refresh.
                 self.sidebar.model.tick(self.cluster.now_ms)

@@ -28,7 +28,7 @@ from kafkalab.workload.programs.spec import ProgramSpec
 Compression = Annotated[str, ("none", "gzip", "snappy", "lz4", "zstd")]
 
 PROGRAM_TIMEOUT_S: Final = 60.0
-"""Long enough for a client to stop and start, even on a busy machine."""
+"""The timeout for client commands. It is long enough for a client to stop and start, even on a busy machine."""
 LOOK_INTERVAL_S: Final = 0.02
 
 

@@ -125,7 +125,8 @@ class Workload:
         self._store = TrafficStore(data_dir)
         self._hub = hub
         self._lock = threading.Lock()
-        self._claiming = threading.Lock()  # After a quick restart, the previous run may still be creating the demo topic.
+        # Serializes topic creation. After a quick restart, the previous run may still be creating the demo topic.
+        self._claiming = threading.Lock()
         self._rate_per_s = _checked_rate(rate_per_s)
         self._acks = _checked_acks(acks)
         self._runs: list[_Run] = []

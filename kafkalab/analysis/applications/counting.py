@@ -82,7 +82,7 @@ class RecordCounter:
     def take_totals(self, topic: str, level: LedgerLevel | None) -> None:
         """Add the change in a topic's ledger totals to each application's record counts.
 
-        Only the change is added, so that the counts survive when the topic is deleted or the ledger is cleared.
+        Only the change is added, so that the counts are preserved when the topic is deleted or the ledger is cleared.
         """
         before = self._totals.pop(topic, {})
         if level is None:
@@ -175,7 +175,7 @@ def _take_offset(client: TrackedClient, fact: GroupOffset) -> None:
     progress = _progress_in(application.reading(fact.group, topic), fact.place, client)
     is_set_by_tool = fact.is_commit and not session.has_joined and client is not progress.client
     if is_set_by_tool or (not fact.is_commit and fact.offset < progress.reported_commit):
-        # The group's offsets were reset, so reading the records again is intended.
+        # The group's offsets were reset, so the records are being reread on purpose. Reset the restart count.
         progress.starts = 0
     if fact.is_commit and fact.offset > progress.reported_commit:
         client.instance.advanced_ms = fact.at_ms

@@ -75,14 +75,14 @@ def _shape(record: Record) -> _Shape:
     if not value:
         return _Shape(record, "null" if value is None else "empty")
     if value[0] == 0 and len(value) >= _SCHEMA_PREFIX_BYTES:
-        # A big-endian integer also starts with zeros, but schema ids start at 1.
+        # A big-endian integer can also start with a zero byte. An all-zero prefix cannot be a schema header, because schema ids start at 1.
         return _Shape(record, "schema" if any(value[:_SCHEMA_PREFIX_BYTES]) else "binary")
     try:
         parsed = json.loads(value.decode())
     except UnicodeDecodeError:
         return _Shape(record, "binary")
     except (ValueError, RecursionError):
-        # Protobuf and Avro values are often valid UTF-8 by chance, but they contain control characters.
+        # Protobuf and Avro values are often valid UTF-8 by chance. Distinguish them from text by the control characters that they contain.
         return _Shape(record, "text" if "".join(value.decode().split()).isprintable() else "binary")
     return _Shape(record, "json", {name: _JSON_TYPES[type(item)] for name, item in parsed.items()} if isinstance(parsed, dict) else None)
 
@@ -127,7 +127,7 @@ def _field_differences(shape: _Shape, peers: Sequence[dict[str, str]]) -> Iterat
         actual = (shape.fields or {}).get(name)
         if actual == usual or any(fields.get(name) != usual for fields in peers):
             continue
-        # A JSON escape can produce an unpaired surrogate, which cannot be stored or printed.
+        # Replace unpaired surrogates. A JSON escape can produce them, and they cannot be stored or printed.
         shown = name[:NAME_LENGTH_MAX].encode(errors="replace").decode()
         if actual is None:
             text = translatable("The record at offset {offset} has no “{key}” field, unlike the others.")

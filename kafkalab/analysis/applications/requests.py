@@ -97,7 +97,8 @@ def _membership(client: TrackedClient, sample: Sample) -> None:
         return
     latest = client.latest_session(row.groups[0])
     if row.api_key == ApiKey.LEAVE_GROUP and latest is not None and latest.ended_ms < sample.at_ms:
-        # kafka-go closes its connection to the coordinator first, and then opens a new connection to leave the group.
+        # Mark the latest session as having left the group, because kafka-go closes its coordinator connection first and then leaves the
+        # group over a new connection.
         latest.has_left = True
         return
     session = client.session(row.groups[0], sample.at_ms)

@@ -190,8 +190,8 @@ class Progress:
     starts: int = 0
     """The number of consecutive group sessions that started reading at ``first_offset``."""
     reported_commit: int = -1
-    """The committed offset according to the brokers' ledger reports. ``committed`` can run ahead of the fetches in those reports, but this
-    offset cannot.
+    """The committed offset according to the brokers' ledger reports. Unlike ``committed``, this offset is never newer than the fetches in
+    those reports.
     """
     ignores_commits: bool = False
     """Whether the consumer started reading at an offset below the group's committed offset."""

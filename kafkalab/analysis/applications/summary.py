@@ -53,7 +53,7 @@ def _library(connection: CapturedConnection, library_of: Callable[[CapturedConne
 
 
 def _writes(topic: str, writing: Writing) -> TopicWrites:
-    # The ledger counts all records that were sent with acks=0 as in doubt.
+    # The ledger counts every record sent with acks=0 as in doubt, so subtract those records from the in-doubt count.
     counts = writing.counts - Counter(in_doubt=writing.counts["without_acks"])
     return TopicWrites(topic, **counts, is_exact=writing.is_exact)
 

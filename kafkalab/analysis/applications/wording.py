@@ -79,7 +79,7 @@ def _span(span_ms: float, *, is_growing: bool) -> str:
 def _group_lines(application: Application) -> Iterator[str]:
     sessions = [session for client in application.clients() for session in client.sessions if session.protocol != "manual"]
     latest = {session.group: session for session in sorted(sessions, key=lambda session: (session.ended_ms, session.has_joined))}
-    # The coordinator lists a member while its first join request is still pending.
+    # Include a group whose first join request is still pending, because the coordinator already lists the member.
     if (requested := application.latest.requested_group) in application.assignments:
         latest.setdefault(requested, GroupSession(requested, 0.0))
     for group, session in sorted(latest.items()):

@@ -19,8 +19,8 @@ class Burst:
     """Counts the requests or connection events within one time window."""
 
     client: Client
-    """The client to name in the finding. Later bursts with the same key keep the first burst's client, so that generated ids such as
-    ``producer-1`` and ``producer-2`` share one finding.
+    """The client that the finding is attributed to. Later bursts with the same key keep the first burst's client, so that generated ids
+    such as ``producer-1`` and ``producer-2`` share one finding.
     """
     first_ms: float
     first: RequestId

@@ -51,7 +51,8 @@ class ClientDiagnosis:
     def __init__(self, cluster: ClusterMirror) -> None:
         self.cluster = cluster
         self.findings: Recent[tuple[Client, str], Finding] = Recent(FINDINGS_PER_KIND_MAX)
-        self._unresolved: dict[tuple[Client, str], str] = {}  # texts of findings that expired only because the client went silent
+        # Texts of findings that expired only because the client stopped sending requests.
+        self._unresolved: dict[tuple[Client, str], str] = {}
 
     def on_request(self, seen: Seen) -> None:
         """Process a completed request or a connection event from the capture."""

@@ -65,7 +65,8 @@ class Examiner:
         cluster = self._cluster
         cluster.now_ms, cluster.schemas = now_ms, schemas
         cluster.take_levels(levels)
-        # Requests that a node reads together have the same timestamp. The sort below is stable, so these requests stay in order.
+        # Sort by id first, because requests that a node reads together have the same timestamp. The sort by time below is stable, so it
+        # preserves this order.
         news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):

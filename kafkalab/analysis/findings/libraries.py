@@ -94,7 +94,7 @@ class Libraries:
         evidence = self._latest.get(client, _Evidence())
         if evidence.library:
             return (evidence.library,)
-        # A client that skips version negotiation uses configured versions, which say nothing about its library.
+        # A client that skips version negotiation uses configured versions, so its API versions do not identify its library.
         if not any(api == ApiKey.API_VERSIONS for api, _ in evidence.versions):
             return ()
         libraries = list(_VERSIONS[ApiKey.API_VERSIONS])

@@ -27,7 +27,9 @@ class OutcomeDiagnosis(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self.cleared_ms = cluster.now_ms
-        """Summaries are kept when findings are cleared, so activity before this time must be ignored."""
+        """The time at which the findings were last cleared. Application summaries are not cleared with the findings, so earlier activity
+        must be ignored.
+        """
 
     def group_readings(self) -> Iterator[tuple[Reading, list[Progress]]]:
         """Yield each topic that an application reads in a consumer group, with the progress in each partition.

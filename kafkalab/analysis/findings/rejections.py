@@ -23,8 +23,8 @@ _MEMBERSHIP: Final = "membership"
 retrying the request.
 """
 _NON_MEMBER_COMMIT: Final = "non-member commit"
-"""Used in place of the API name for commits from outside the group. This prevents a group member in the same application from resolving the
-errors of those commits.
+"""Used in place of the API name for commits from outside the group. Otherwise, a successful commit by a group member in the same
+application would count as a retry of the rejected commit.
 """
 
 
@@ -179,6 +179,6 @@ def _resource_of(seen: Seen, found: FoundError) -> str:
 
 def _is_final(seen: Seen, resource: str, found: FoundError) -> bool:
     if found.code in (Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE):
-        # A producer can split a batch of several records and send it again.
+        # The error is final only for a single-record batch, because a producer can split a larger batch and send it again.
         return any(str(part) == resource and part.record_count == 1 for part in seen.partitions)
     return found.code in (Errors.INVALID_RECORD, Errors.INVALID_TIMESTAMP)

@@ -26,7 +26,7 @@ ROWS_PER_SECOND: Final = 50
 ALL_ROWS_PER_SECOND: Final = 200
 """The total sampling budget, shared by all busy clients."""
 BYTES_PER_ROW: Final = 10_240
-"""A large request uses one extra unit of the sampling budget for each multiple of this size.
+"""The number of bytes in a large request that cost one extra unit of the sampling budget.
 
 With this value, sampling starts at about the same throughput at which the capture starts to truncate messages.
 """

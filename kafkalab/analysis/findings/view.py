@@ -170,7 +170,7 @@ class ClusterMirror:
         for closed_key, closed in changes.of(lv.ClosedConnectionKey):
             if closed is not None and closed.last.errors:
                 self.errors[closed_key.node_id, closed.connection_id] = closed.last.errors
-        # Clients are still directed to a failed broker until it is fenced.
+        # Treat the fault as ongoing until the failed broker is fenced, because clients are still directed to that broker until then.
         brokers = (self.view.get(lv.BrokerKey(node_id)) for node_id in self._failed)
         if lv.LinksKey() in self.levels or any(broker is not None and not broker.fenced for broker in brokers):
             self._disturbed_ms = self.now_ms
@@ -192,7 +192,7 @@ class ClusterMirror:
         if seen.row.api_key == CLOSED:
             self.connections.pop(seen.connection, None)
             self._closed[seen.connection] = None
-        # A delayed request may finish after its connection has closed.
+        # Do not add a closed connection again. A delayed request may finish after its connection has closed.
         elif seen.connection not in self._closed and self.connections.get(seen.connection) != connection:
             self.connections[seen.connection] = connection
         self.libraries.learn(seen)

@@ -39,7 +39,9 @@ class _Latest(NamedTuple):
 class _Connection(NamedTuple):
     batches: Sequence[Sent]
     latest: _Latest
-    """The latest timestamps across this connection and all connections added before it. This lets a newest-first search stop early."""
+    """The latest timestamps across this connection and all connections added before it. A search that starts at the newest connection uses
+    these timestamps to stop early.
+    """
 
     @property
     def size_bytes(self) -> int:

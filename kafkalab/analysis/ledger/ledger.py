@@ -164,8 +164,8 @@ class Ledger:
         if topic is None:
             if place.topic_id in self._deleted:
                 return None
-            # An isolated broker may send a late report about an earlier topic with the same name. The check above drops such reports once
-            # that topic is known to be deleted.
+            # Treat an unknown topic id as the current topic with this name. An isolated broker may send a late report about an earlier
+            # topic with the same name, but the check above drops such reports once that topic is known to be deleted.
             topic = self._topics[place.topic_id] = _Topic(place.topic)
             self._ids[place.topic] = place.topic_id
         partition = topic.partitions.get(place.partition)

@@ -60,11 +60,13 @@ class Lineage:
         if log.leader_epoch <= self.leader.leader_epoch:
             return False
         entries = [(epoch, start) for epoch, start in log.epochs if epoch < log.leader_epoch]
-        # The first report received for an epoch may be a deletion report, so prefer the epoch's recorded start offset.
+        # The first report received for an epoch may be a later report of a record deletion, so prefer the epoch's recorded start offset to
+        # the current log end offset.
         entries.append((log.leader_epoch, dict(log.epochs).get(log.leader_epoch, log.end_offset)))
         ends = [start for _, start in entries[1:]] + [OPEN_END]
         bounds = {epoch: (start, end) for (epoch, start), end in zip(entries, ends, strict=True)}
-        # A log keeps no epoch entries for deleted records.
+        # Mark the records before the log start offset as deleted. The log keeps no epoch entries for them, so they would otherwise appear
+        # to be lost.
         self._delete_before(log.start_offset, log.at_ms)
         parting = max(
             [log.start_offset, *(min(end, self._bounds[epoch][1]) for epoch, (_, end) in bounds.items() if epoch in self._bounds)]

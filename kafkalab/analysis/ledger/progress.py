@@ -180,7 +180,8 @@ class GroupProgress:
 
     def _jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
         commit, lineage = self.last_commit, self._lineage
-        # After OFFSET_OUT_OF_RANGE, a consumer may resume at the end of the log.
+        # Also attribute the jump to a deletion if the previous position was deleted, because a consumer may resume at the end of the log
+        # after OFFSET_OUT_OF_RANGE.
         if offset <= lineage.start_offset or (self._position < lineage.start_offset and (commit is None or commit.offset < offset)):
             deletion = LedgerStep(lineage.deleted_ms, lineage.leader.node_id, lineage.leader.leader_epoch, lineage.start_offset)
             return "deleted", deletion, self._last_step

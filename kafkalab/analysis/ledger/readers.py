@@ -247,7 +247,8 @@ class PartitionReaders:
             ):
                 continue
             position = min(last.end_offset, self._lineage.common_end(last.leader_epoch))
-            # Unless the leader has changed, a second fetch of the same records is more likely to come from another client.
+            # Treat a second fetch of the same records as a retry only if the leader has changed. Otherwise, the fetch is more likely to
+            # come from another client.
             may_repeat = last.leader_epoch != given.leader_epoch and last.last_start_offset == given.start_offset
             if may_repeat or given.start_offset == position:
                 distances.append((position - given.start_offset, group))

@@ -53,7 +53,7 @@ class Copy(NamedTuple):
 class FailedRun(NamedTuple):
     """A run of consecutive records that were always sent together and had at least one failed produce attempt.
 
-    Elsewhere in the ledger, such a run of records is called a "case".
+    Other ledger modules refer to such a run as a "case".
     """
 
     records: int

@@ -81,5 +81,5 @@ class Sent:
             try:
                 self.prints = [(hash(record[2:]), record.timestamp) for record in records_of(batch, 0, header)]
             except (ApiError, struct.error):
-                self.prints = []  # The batch is malformed, so the broker rejected it.
+                self.prints = []  # The broker rejected this batch as malformed, so it has no records to fingerprint.
             self.attempt = self.attempt._replace(batch=b"")

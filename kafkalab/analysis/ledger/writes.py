@@ -95,7 +95,8 @@ class PartitionWrites:
         writer = Writer.of(rejection)
         if not rejection.is_retriable:
             self._tally[writer, "rejected"] += rejection.records
-        # A new leader may report the successful retry before the old leader reports the rejection.
+        # Skip the rejection if the producer has written successfully since then. A new leader may report the successful retry before the
+        # old leader reports the rejection.
         elif not any(
             stream.writer == writer and stream.last_ms > rejection.at_ms + CLOCK_TOLERANCE_MS for stream in self._streams.values()
         ):

@@ -82,7 +82,8 @@ def rearranged(stored: Any, described: inspect.Type, layouts: Layouts) -> Any:
                 for key, value in stored.items()
             }
         case inspect.UnionType(), _:
-            # The stored type identifies the union member, because at most one member is stored as a list and at most one as a map.
+            # The type of the stored value determines which union member it belongs to, because at most one member is stored as a list and
+            # at most one as a map.
             for member in described.types:
                 stored = rearranged(stored, member, layouts)
     return stored

@@ -47,7 +47,7 @@ _FIRST_LINE_BYTES_MAX: Final = 64
 
 
 if sys.platform == "win32":
-    # Windows already prevents replacing an open file.
+    # No lock is needed on Windows, which does not allow an open file to be replaced.
 
     def mark_as_written(file: IO[bytes], *, is_written: bool = True) -> None:
         """Lock or unlock a file. The lock prevents other writers from replacing the file, and is released when the file is closed. Does
@@ -84,7 +84,7 @@ class RecordingError(Exception):
 def is_recording(path: Path) -> bool:
     """Whether a file starts with a recording header of any format version."""
     with suppress(OSError):
-        # Opening a pipe would block.
+        # Check for a regular file first, because opening a pipe would block.
         if path.is_file():
             with path.open("rb") as file:
                 return _format_of(file) is not None

@@ -1,7 +1,7 @@
 """Estimates how much memory a recording's blocks would need when decoded, without decoding them.
 
-A file size limit is not enough. One byte of MessagePack can become an 80-byte object, and a million equal bytes compress to almost nothing.
-MessagePack libraries limit the length of each container but not the total, so this module scans the MessagePack headers itself.
+A file size limit is not enough. One byte of MessagePack can become an 80-byte object, and a million identical bytes compress to almost
+nothing. MessagePack libraries limit the length of each container but not the total, so this module scans the MessagePack headers itself.
 """
 
 from __future__ import annotations

@@ -28,8 +28,8 @@ EVENTFUL_POLL_MS: Final = 50.0
 EVENTFUL_MS: Final = 2_000.0
 """The period after an event during which every gauge update from the nodes is recorded."""
 WRITE_INTERVAL_MS: Final = 1_000.0
-"""The interval between writes to the recording file. If the process is killed, at most this interval plus one poll interval of data is
-lost.
+"""The interval between writes to the recording file. If the process is killed, the lost data covers at most this interval plus one poll
+interval.
 """
 
 
@@ -47,7 +47,7 @@ class Recorder:
 
     def __init__(self, hub: TelemetryHub, about: About, path: Path | None = None, now_ms: Callable[[], float] = _wall_ms) -> None:
         self._file = None if path is None else GrowingFile(path, about)
-        # A file is limited only by size, so that a long run keeps its earliest frames while there is room.
+        # Limit a file by size but not by age, so that a long run keeps its earliest frames until the size limit is reached.
         self._recording = Recording() if path is None else Recording(minutes=math.inf)
         self._recording.about = about
         self._ring = hub.requests

@@ -155,7 +155,7 @@ class Recording:
     # --- inside ------------------------------------------------------------------------------------
 
     def _unpacked(self, after_ms: float, until_ms: float) -> Iterator[bytes]:
-        # Frames may be added and evicted while the caller iterates.
+        # Take a copy, because frames may be added and evicted while the caller iterates.
         blocks, open_frames, open_ms = list(self._blocks), list(self._open), self._open_ms
         for at in range(bisect_right(blocks, after_ms, key=attrgetter("last_ms")), len(blocks)):
             if blocks[at].first_ms > until_ms:

@@ -45,8 +45,8 @@ class StoredRequests(NamedTuple):
 def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entry], list[Entry]]:
     """Select the chunks of captured requests that fit a byte budget. Return (selected, omitted).
 
-    The capture has one queue per client and request kind. The smallest queues get their share first, so a busy client displaces only its
-    own oldest requests.
+    The capture has one queue per client and request kind. The budget is allocated to the smallest queues first, so a busy client displaces
+    only its own oldest requests.
     """
     sizes: Counter[int] = Counter()
     for _, queue, chunk in entries:
@@ -58,7 +58,7 @@ def fair_share(entries: Sequence[Entry], budget_bytes: float) -> tuple[list[Entr
     taken: list[Entry] = []
     left: list[Entry] = []
     for entry in reversed(entries):
-        # The last chunk may exceed the queue's share of the budget. Otherwise, large chunks would never be written.
+        # Allow the last chunk to exceed the queue's share of the budget. Otherwise, large chunks would never be written.
         (taken if shares[entry[1]] > 0 else left).append(entry)
         shares[entry[1]] -= size_of(entry[2:])
     return taken[::-1], left[::-1]

@@ -24,7 +24,8 @@ class Fetches:
         """Process a request, which may still be waiting for its response."""
         if row.role is not ApiRole.READ or not self._topics:
             return
-        # The broker chooses a share group's start offset while it handles the first share fetch.
+        # A share consumer's start offset is known once its first ShareFetch succeeds, because the broker chooses that offset while handling
+        # the request.
         if row.api == "ShareFetch" and row.is_delivered and not row.error_code and (request := row.decoded_request) is not None:
             for topic in request.topics:
                 self.positioned.update(TopicPartition(name_of_topic(row, topic), entry.partition_index) for entry in topic.partitions)

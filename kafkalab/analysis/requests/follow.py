@@ -29,7 +29,7 @@ def record_of(row: Row, chosen: FieldNode | None = None) -> tuple[str, int, int]
         if chosen is not None and chosen.record is not None:
             if (facts.topic, facts.partition) != (chosen.topic, chosen.partition) or facts.offset < 0:
                 continue
-            # Offsets in a Produce request are relative to the producer's base offset, so convert them to log offsets.
+            # Offsets in a Produce request start at the base offset that the producer set, so convert them to log offsets.
             shift = facts.offset - facts.batches[0].header.base_offset if row.api_key == ApiKey.PRODUCE else 0
             offset = chosen.record.offset + shift
         elif facts.acquired:

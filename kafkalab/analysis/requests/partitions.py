@@ -47,7 +47,8 @@ class KeptBatch(NamedTuple):
     def is_whole(self) -> bool:
         """Whether the batch matches its checksum. A mismatch means that the batch is truncated or corrupt."""
         start, size = self.position, self.header.size_bytes
-        # A memoryview means that the capture truncated this record set. Reading the omitted bytes would allocate memory for them.
+        # A memoryview means that the capture truncated this record set. Skip the checksum, because reading the omitted bytes would allocate
+        # memory for them.
         if size > RECORD_BYTES_MAX and isinstance(self.record_set, memoryview):
             return False
         return crc32c(memoryview(self.record_set)[start + CRC_START : start + size]) == self.header.crc

@@ -69,7 +69,7 @@ def _segments(row: Row) -> Iterator[_TcpSegment]:
         flags = _ACK | (_FIN if row.cause in (ClosingCause.CLIENT, ClosingCause.STOPPED, ClosingCause.REFUSED) else _RST)
         yield _TcpSegment(row.arrived_ms, row, row.cause is not ClosingCause.CLIENT, flags, note=row.detail)
     for is_response in (False, True) if row.is_delivered else (False,):
-        # A legacy SASL token has no header and is not a Kafka message.
+        # Skip legacy SASL tokens, which have no header and are not Kafka messages.
         if (message := row.message(is_response=is_response)) is not None and message.body_at > SIZE_BYTES:
             notes = [] if is_response else fate(row, Voice())
             notes += ["secrets are redacted"] * any(is_secret for _, _, is_secret in message.frame.gaps)

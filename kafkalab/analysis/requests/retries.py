@@ -45,7 +45,7 @@ class RetryFinder:
             if earlier is not None and earlier < part.offset:
                 row.mark_duplicate(part.topic, part.partition, earlier)
             elif is_idempotent and earlier == part.offset:
-                # When the broker recognizes a retry, it responds with the offset of the first attempt.
+                # The broker recognized the retry and appended nothing. In that case, it responds with the offset of the first attempt.
                 row.mark_duplicate(part.topic, part.partition, -1)
             if is_lost:
                 self._offsets.setdefault(batch, part.offset)

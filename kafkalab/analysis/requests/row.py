@@ -400,7 +400,7 @@ class Row:
                 body_at = codec.read_request_header(whole, SIZE_BYTES).body_at
             if (is_response or is_served) and not (frame.gaps and frame.gaps[0][0] <= body_at):
                 if frame.size > FRAME_BYTES_MAX:
-                    # At least one byte of each array element is captured, so the captured size bounds the element count.
+                    # Use the captured size as the limit for the element count, because at least one byte of each array element is captured.
                     layout = layout_of(self.api_key, version, is_response=is_response)
                     check_element_count(layout, whole, body_at, min(len(frame.kept), FRAME_BYTES_MAX))
                 decoded = (codec.decode_response if is_response else codec.decode_request)(self.api_key, version, whole, body_at)

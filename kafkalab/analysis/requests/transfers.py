@@ -76,8 +76,8 @@ class Transfers(NamedTuple):
         """
         writes = [write for write in self.writes if write.partition == partition and not write.is_pending]
         reads = [read for read in self.reads if read.partition == partition and offset in read.offsets]
-        # A write with acks=0 gets no offset, so match it by the checksum of the fetched batch. If a truncation caused the offset to be
-        # reused, take the newest write.
+        # The offset of a write with acks=0 is unknown, so match the write by the checksum of the fetched batch. If a truncation caused the
+        # offset to be reused, take the newest write.
         seen = [(write.at_ms, write.checksum) for write in writes if offset in write.offsets]
         seen = seen or [(read.at_ms, checksum) for read in reads for offsets, checksum in read.checksums if offset in offsets]
         checksum = max(seen)[1] if seen else None

@@ -160,7 +160,7 @@ def tone_of(row: Row) -> Tone:
         return "warning" if row.cause in (ClosingCause.RULE, ClosingCause.REFUSED, ClosingCause.KILLED, ClosingCause.CRASHED) else "quiet"
     if row.error_code and not is_routine_error(row.api, row.error):
         return "error"
-    # A consumer abandons its last fetch when it closes.
+    # Do not flag a fetch that the client abandoned, because a consumer normally abandons its last fetch when it closes.
     is_left_behind = row.role is ApiRole.READ and row.cause is ClosingCause.CLIENT
     if row.rule is not None or (row.delivery in (Delivery.LOST, Delivery.UNANSWERED, Delivery.SENDING) and not is_left_behind):
         return "warning"

@@ -94,8 +94,8 @@ class _Facts:
             span = old.at_ms, self._last_ms
             faults = [*link_faults(history, old.node_id, [new.node_id], *span), *absences(history, new.node_id, *span)]
             tracer.trace(*faults)
-            # The first lost records may have been written just before the fault that stopped their replication. Show the fault first
-            # anyway.
+            # The first lost records may have been written just before the fault that stopped their replication. Move the write's timestamp
+            # forward so that the fault is still shown first.
             old = old._replace(at_ms=max(old.at_ms, min((fault.at_ms for fault in faults), default=old.at_ms)))
         headline = say.trn(
             "{node} acknowledged {n} record from {client} with acks={acks}",
@@ -115,7 +115,8 @@ class _Facts:
         ]
         if not tracer.trace(*reversed(elections)) and new.node_id != old.node_id:
             tracer.missing(new.at_ms, say.tr("The election of {node} was not recorded.").format(node=say.node(new.node_id)))
-        # The broker may apply the election result before the controller has timestamped the election event.
+        # Order this step after the election. The broker may apply the election result before the controller has timestamped the election
+        # event.
         began = new._replace(at_ms=max([new.at_ms, *(election.at_ms for election in elections)]))
         text = say.tr("{node} became the leader without the records starting at offset {offset}")
         self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
@@ -185,7 +186,8 @@ class _Facts:
             node=self._node,
         )
         reason = "" if entry.is_idempotent else say.tr("the producer is not idempotent")
-        # The failed response and the append are timestamped separately, so a quick retry can appear to precede the failure.
+        # Force this step to sort last. The failed response and the append are timestamped separately, so a quick retry can appear to
+        # precede the failure.
         self._own(headline, step=self._as_last(), reason=reason, request=self._request(entry.step))
 
     def _failure(self, attempt: LedgerStep) -> None:
@@ -272,7 +274,7 @@ class _Facts:
         headline = say.trn(
             "{n} record was never delivered to {group}", "{n} records were never delivered to {group}", entry.records, group=entry.group
         )
-        # The ledger's timestamp for a deletion or reset may precede the event's timestamp.
+        # Force this step to sort last, because the ledger's timestamp for a deletion or reset may precede the event's timestamp.
         self._own(headline, step=self._as_last(), reason=text)
 
     def _loss(self) -> ev.PartitionChanged | None:

@@ -111,7 +111,7 @@ class Tracer:
             case ev.BrokerFenced() if event.silent_ms:
                 self.silence(event.broker_id, [event.node_id], event.at_ms - event.silent_ms, event.at_ms)
             case ev.BrokerFenced():
-                # If the broker re-registered at the same time, it was restarted before its session expired.
+                # If the broker registered again at the moment it was fenced, the cause is a restart before its old session expired.
                 started = history.latest(ev.NodeStarted, event.at_ms, lambda start: start.node_id == event.broker_id)
                 registered = history.find(ev.BrokerRegistered, event.at_ms, event.at_ms, lambda other: other.broker_id == event.broker_id)
                 self.trace(started if registered else None)
@@ -155,8 +155,8 @@ class Tracer:
         since_ms = -inf if former is None else former.at_ms
         changes = history.find(ev.RaftStateChanged, since_ms, event.at_ms)
         own = [change for change in changes if change.node_id == event.node_id]
-        # The election started when the winner last left the follower or leader state. Later failed rounds are omitted to keep the chain
-        # short.
+        # Use the time at which the winner last left the follower or leader state as the start of the election. Omit later failed rounds to
+        # keep the explanation short.
         stood = next((change for change in reversed(own) if change.old_state in ("follower", "leader")), own[0] if own else None)
         if former is not None:
             resigned = next((change for change in changes if (change.node_id, change.new_state) == (former.node_id, "resigned")), None)
@@ -309,8 +309,8 @@ class Tracer:
             first.at_ms,
             lambda event: (event.topic, event.old_leader, event.new_leader) == (OFFSETS_TOPIC, before.node_id, first.node_id),
         )
-        # The events do not say which __consumer_offsets partition holds the group. That does not matter if all candidate partitions changed
-        # leaders for the same reason.
+        # The events do not identify the __consumer_offsets partition that holds the group, so report a cause only if all candidate
+        # partitions changed leaders for the same reason.
         if len({move.cause for move in moves}) == 1:
             self._partition_changed(moves[0])
         if before.node_id != first.node_id:

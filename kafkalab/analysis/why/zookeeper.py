@@ -39,7 +39,8 @@ def succession(history: EventHistory, former_epoch: int) -> Succession:
     until_ms = inf if later is None else later.at_ms
     vacant = next((step for step in steps if step.step == "vacant" and since_ms < step.at_ms <= won_ms), None)
     of_winner = {event.step: event for event in steps if won is not None and event.controller_epoch == won.controller_epoch}
-    # Each server timestamps a commit independently, so a watch may fire before the leader reports the end of the session.
+    # Do not require the session end to precede the watch. Each server timestamps a commit independently, so a watch may fire before the
+    # leader reports the end of the session.
     ends = history.find(ZkSessionEnded, since_ms, until_ms, lambda event: "/controller" in event.ephemerals)
     ended = next((end for end in ends if won is None or end.broker_id != won.node_id or end.at_ms <= won_ms), None)
     raced_ms = won_ms if vacant is None else vacant.at_ms

@@ -76,6 +76,6 @@ WORDINGS: Final[Wordings] = {
     ev.HandshakeFailed: Wording(_handshake_failed),
     ev.BadInput: Wording(_bad_input),
     ev.ConsumerProtocolRefused: Wording(_consumer_protocol_refused, logging.WARNING),
-    # The router already logs this error, because only the router has the traceback.
+    # Use DEBUG, because the router already logs this error with its traceback.
     ev.RequestFailed: Wording(_request_failed, logging.DEBUG),
 }

@@ -113,7 +113,7 @@ WORDINGS: Final[Wordings] = {
     ev.BrokerRegistered: Wording(_registered),
     ev.BrokerFenced: Wording(_fenced),
     ev.BrokerUnfenced: Wording(_unfenced),
-    # The election's own log line already gives the winner, the cause and the voters.
+    # Use DEBUG, because the log line for the election already includes the winner, the cause and the voters.
     ev.RaftStateChanged: Wording(_raft_state_changed, logging.DEBUG),
     ev.VoteAnswered: Wording(vote_answered, logging.DEBUG),
     ev.QuorumLeaderElected: Wording(_quorum_leader_elected),

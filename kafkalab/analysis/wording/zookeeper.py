@@ -85,7 +85,7 @@ def election_stepped(event: zk.ControllerElectionStepped, say: Voice) -> Words:
 
 
 WORDINGS: Final[Wordings] = {
-    # The election's own log line already gives the winner and the cause.
+    # Use DEBUG, because the log line for the election already includes the winner and the cause.
     zk.EnsembleStateChanged: Wording(_state_changed, logging.DEBUG),
     zk.EnsembleLeaderElected: Wording(_leader_elected),
     zk.FollowerSynchronized: Wording(_synchronized),

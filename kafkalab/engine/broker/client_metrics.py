@@ -139,7 +139,7 @@ class ClientMetricsManager:
         :raises ApiError: if the metrics are rejected.
         """
         instance_id: uuid.UUID | None = request.client_instance_id
-        if instance_id is None or instance_id == METADATA_TOPIC_ID:  # reserved ids
+        if instance_id is None or instance_id == METADATA_TOPIC_ID:  # These ids are reserved.
             raise ApiError(Errors.INVALID_REQUEST)
         instance = self._instance(ctx, instance_id)
         instance.last_error = Errors.NONE

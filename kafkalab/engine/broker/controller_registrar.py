@@ -62,7 +62,9 @@ class ControllerRegistrar:
         Registration is deferred until metadata.version is known.
         """
         if not delta.changed_features and self._node_id not in delta.changed_controllers:
-            return  # The registration response may arrive before the registration record is replayed.
+            # Ignore unrelated changes, which could otherwise trigger a second registration: the response may arrive before the registration
+            # record is replayed.
+            return
         registered = image.controllers.get(self._node_id)
         self._is_registered = registered is not None and registered.incarnation_id == self._incarnation_id
         if image.features.get(METADATA_VERSION_FEATURE, 0) >= CONTROLLERS_REGISTER_SINCE and not self._timer.is_set:

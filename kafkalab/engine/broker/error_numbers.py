@@ -49,7 +49,7 @@ def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) ->
         numbers["client_creates_topics"] = str(request.allow_auto_topic_creation).lower()
     if transactional_id:
         numbers |= _of_transaction(services, transactional_id)
-    # An AddOffsetsToTxn request contains a group id, but is sent to the transaction coordinator.
+    # Skip the group details for AddOffsetsToTxn. That request contains a group id, but is sent to the transaction coordinator.
     if group_id and ctx.api_key != ApiKey.ADD_OFFSETS_TO_TXN:
         numbers |= _of_group(services, group_id, request)
     if found.partition < 0 or not name:

@@ -187,7 +187,7 @@ class BrokerLifecycle:
                 self._heartbeat()
                 return
             self.state = BrokerState.RECOVERY
-            # The registration record may have been replayed before the response arrived.
+            # Check the current image, because the registration record may have been replayed before the response arrived.
             self._look(self._image)
             if not self._caught_up:
                 self._heartbeat()
@@ -254,8 +254,8 @@ class BrokerLifecycle:
         if self.state is BrokerState.RECOVERY:
             self._look(image)
         elif self.state is BrokerState.RUNNING and any(_leaves(image, broker_id) for broker_id in delta.changed_brokers):
-            # Send a heartbeat immediately. If another broker is in controlled shutdown, that broker cannot stop until all its peers have
-            # reported this metadata offset.
+            # Send a heartbeat immediately. A broker in controlled shutdown cannot stop until all other brokers have reported this metadata
+            # offset.
             self._heartbeat()
 
     def became_ready(self) -> None:

@@ -26,7 +26,7 @@ LEVELS: Final[Mapping[str, int]] = {
     "WARN": logging.WARNING,
     "INFO": logging.INFO,
     "DEBUG": logging.DEBUG,
-    # Python has no TRACE; any number below DEBUG works.
+    # Python has no TRACE level, so use an arbitrary level below DEBUG.
     "TRACE": 5,
 }
 

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 FORMAT_1_FROM: Final = 2
 RESPONSE_RECORDS: Final = 20_000
-"""The target number of records in a response, divided among its partitions. Converting more would delay other clients."""
+"""The target number of records in a response, divided among its partitions. Converting more records would delay other clients."""
 SKIPPED_BATCHES_MAX: Final = 1_000
 
 
@@ -39,7 +39,7 @@ def prepare_items(services: BrokerServices, items: Sequence[FetchItem]) -> None:
             item.error = int(Errors.UNSUPPORTED_VERSION)
             continue
         budget = ConversionBudget()
-        with suppress(ApiError):  # The fetch will hit the same error and report it.
+        with suppress(ApiError):  # Ignore errors here. The fetch itself will hit the same error and report it.
             for _ in range(SKIPPED_BATCHES_MAX):
                 batch = partition.log.read(item.fetch_offset, HEADER_BYTES, max_offset=partition.high_watermark)
                 if len(batch) < HEADER_BYTES:

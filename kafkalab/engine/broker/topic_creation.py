@@ -92,7 +92,7 @@ class TopicCreation:
 
     def _answered(self, names: Iterable[str], response: CreateTopicsResponse | None) -> None:
         self._asked.difference_update(names)
-        # A missing response means that there is no active controller. That condition is reported elsewhere.
+        # A missing response means that there is no active controller. The missing controller is reported elsewhere.
         for topic in () if response is None else response.topics:
             self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
 
@@ -139,7 +139,7 @@ class TopicCreation:
 
     def _note(self, name: str, error: Errors, message: str) -> None:
         before = self._failures.pop(name, None)
-        # Another broker may have requested the same topic.
+        # TOPIC_ALREADY_EXISTS is not a failure, because another broker may have requested the same topic.
         if error in (Errors.NONE, Errors.TOPIC_ALREADY_EXISTS):
             return
         cause = self._cause(name, error, message)

@@ -201,7 +201,7 @@ class TransactionVerifier:
             if not error:
                 verification.is_verified = True
             elif error is Errors.PRODUCER_FENCED:
-                # Producers expect this error from a partition leader.
+                # Producers expect INVALID_PRODUCER_EPOCH from a partition leader, not PRODUCER_FENCED.
                 errors[key] = Errors.INVALID_PRODUCER_EPOCH
             elif error is Errors.TRANSACTION_ABORTABLE and not writer.knows_abortable:
                 errors[key] = Errors.INVALID_TXN_STATE

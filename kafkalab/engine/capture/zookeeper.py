@@ -47,7 +47,7 @@ def keep_frame(api_key: int, frame: bytes, *, is_response: bool, paths: Sequence
     if api_key == HANDSHAKE:
         secrets = [(_PASSWORD_AT[is_response], _PASSWORD_AT[is_response] + wire.PASSWORD_BYTES)]
     elif api_key in (ZOOKEEPER_KEY + OpCode.AUTH, UNKNOWN) and not is_response:
-        # Treat an unsupported opcode like login data, because it may be part of a SASL exchange.
+        # Redact a request with an unsupported opcode in the same way as login data, because it may be part of a SASL exchange.
         login = ZkMessage(api_key, KeptFrame(head), is_response=False).nodes[-1]
         secrets = [(login.start + wire.INT.size if login.name == "data" else SIZE_BYTES + wire.REQUEST_HEADER.size, len(head))]
     else:

@@ -31,7 +31,8 @@ def decode_text(data: bytes, errors: str = "strict") -> str:
 
     :raises UnicodeDecodeError: if the data is not valid UTF-8, UTF-16 or UTF-32.
     """
-    # json.detect_encoding treats a single zero byte as a sign of UTF-16. encoding_of has to be stricter, because its input may be binary.
+    # Use json.detect_encoding, which detects UTF-16 from a single zero byte. encoding_of has to be stricter, because its input may be
+    # binary.
     return data.decode(json.detect_encoding(data), errors).replace("\r\n", "\n").replace("\r", "\n")
 
 
@@ -47,6 +48,6 @@ def input_lines(stream: Iterable[str]) -> Iterator[str]:
     """Yield the lines of stdin, which may be redirected from a text file. Must be called before anything else reads from the stream."""
     if isinstance(stream, io.TextIOWrapper) and isinstance(stream.buffer, io.BufferedReader) and not stream.isatty():
         stream.reconfigure(encoding=encoding_of(stream.buffer.peek(4), stream.encoding), errors="replace", newline=None)
-    # "yield from" would close stdin when the caller stops early.
+    # Do not use "yield from", which would close stdin when the caller stops early.
     for line in stream:  # noqa: UP028
         yield line

@@ -46,7 +46,7 @@ def split_java_options(value: str) -> list[str]:
     """
     words = split_words(value)
     if len(words) == 1 and value.lstrip().startswith(('"', "'")):
-        # In cmd.exe, set NAME="-Da -Db" makes the quotes part of the value.
+        # Split the quoted value into options. In cmd.exe, set NAME="-Da -Db" makes the quotes part of the value.
         return [word.strip() for word in re.split(r"\s(?=-[\w-])", words[0]) if word.strip()]
     return words
 

@@ -30,7 +30,7 @@ def automatic_placements(controller: QuorumController, partitions: int, replicat
     """
     brokers = list(controller.image.brokers.values())
     if controller.is_on_zookeeper:
-        # A broker that is down is not registered in ZooKeeper, so Kafka assigns no replicas to it.
+        # Exclude fenced brokers. In Kafka, a broker that is down is not registered in ZooKeeper, so it receives no replicas.
         brokers = [broker for broker in brokers if not broker.fenced]
         if replication_factor > len(brokers):
             message = f"Replication factor: {replication_factor} larger than available brokers: {len(brokers)}."

@@ -1,9 +1,9 @@
 """Computes a change to one partition: its ISR, eligible leader replicas (ELR), leader and reassignment state.
 
-The steps run in the same order as in Kafka, because each depends on the previous step:
+The steps run in the same order as in Kafka, because each step depends on the previous one:
 
 1. Complete the reassignment if its new replicas are in the ISR.
-2. If the ISR is below its minimum size, move the replicas that leave it to the ELR (KIP-966).
+2. If the ISR is below its minimum size, add the replicas that were removed from it to the ELR (KIP-966).
 3. Elect a leader.
 4. Build the record.
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 class _BrokerRing:
-    """A circular list of brokers for round-robin placement. Each round starts one position after the previous round."""
+    """A circular list of brokers for round-robin placement. The starting position advances by one broker in each round."""
 
     def __init__(self, broker_ids: list[int], rng: Random) -> None:
         self.broker_ids = sorted(broker_ids)

@@ -1,8 +1,8 @@
 """Tracks broker heartbeat sessions. Sessions exist only on the active controller and are not stored in the log.
 
-Each session has one timer. A heartbeat only updates the last contact time. When the timer fires, either the session is expired or the timer
-is rescheduled for the remaining time. This keeps heartbeats cheap, and a session still expires exactly ``broker.session.timeout.ms`` after
-the last heartbeat.
+Each session has one timer. A heartbeat only updates the last contact time. When the timer fires, the session expires if its timeout has
+elapsed. Otherwise the timer is rescheduled for the remaining time. This keeps heartbeats cheap, and a session still expires exactly
+``broker.session.timeout.ms`` after the last heartbeat.
 """
 
 from __future__ import annotations

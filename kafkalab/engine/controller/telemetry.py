@@ -57,8 +57,9 @@ _RESOURCE_KINDS: Final[dict[int, ResourceKind]] = {
 class ControllerTelemetry:
     """Converts metadata deltas into telemetry events and gauges.
 
-    Only the active controller reports telemetry, but it could crash after committing a deletion and before removing the deleted resource's
-    gauge. Each standby controller therefore tracks the gauges of deleted resources, and removes those gauges when it becomes active.
+    Only the active controller reports telemetry, but it could crash after committing the deletion of a resource and before removing that
+    resource's gauge. Each standby controller therefore tracks the gauges of deleted resources, and removes those gauges when it becomes
+    active.
     """
 
     def __init__(self, *, node_id: int, clock: Clock, sink: TelemetrySink, config: BrokerConfig) -> None:
@@ -84,10 +85,11 @@ class ControllerTelemetry:
         if can_upgrade and (higher := levels_to_raise(image.features)):
             present = ", ".join(f"{name}={image.features.get(name, 0)}" for name in higher)
             log.info("This cluster has %s. To upgrade to the default feature levels, run: %s", present, upgrade_command(higher))
-        # Report the brokers first. The telemetry hub must learn this controller's term before it receives the gauge removals below.
+        # Report the broker gauges first, because they include the time at which this controller became active. The telemetry hub needs that
+        # time before it receives the gauge removals below.
         for broker in image.brokers.values():
             self._broker_level(broker)
-        # A recreated topic must not briefly appear as deleted.
+        # Keep the gauges of topics that were deleted and then recreated, so that these topics do not briefly appear as deleted.
         for name in image.topics_by_name:
             self._gone.pop(TopicKey(name), None)
         for key in self._gone:

@@ -24,7 +24,7 @@ class LoadQueue:
         """The timer that starts the next loading time slice. The timer is inactive while the queue is idle."""
         self._ends_ms = 0.0
         self._is_over = False
-        """Whether the current loading time slice has expired. While time remains, a newly queued shard starts loading immediately."""
+        """Whether the current loading time slice has expired. Until it expires, a newly queued shard starts loading immediately."""
 
     def add(self, step: Step) -> None:
         """Queue a shard for loading."""

@@ -190,8 +190,8 @@ class CoordinatorRuntime(Generic[S]):
     def active_shard(self, partition: int) -> S:
         """Return a partition's fully loaded shard.
 
-        :raises ApiError: the same errors as :meth:`readable_shard`, or COORDINATOR_NOT_AVAILABLE if the shard can only serve reads. That is
-            the usual error for a coordinator write while the ISR is below its minimum size.
+        :raises ApiError: the same errors as :meth:`readable_shard`, or COORDINATOR_NOT_AVAILABLE if the shard can only serve reads.
+            Coordinator writes normally fail with the latter error while the ISR is below its minimum size.
         """
         shard = self.readable_shard(partition)
         if not shard.context.is_active:

@@ -1,11 +1,9 @@
 """Tracks a coordinator shard's writes until they are committed.
 
-* A write is appended with acks=all. Once committed, its records are replayed into the shard in log order, and then its
-  callback runs.
-* A write that times out fails with an error, but is still replayed if it is committed later, because the log is the
-  source of truth.
-* Transactional records are held until their marker is committed, then replayed or dropped, just as during loading.
-* When this broker loses leadership of the partition, all pending writes fail and are no longer replayed.
+* A write is appended with acks=all. Once committed, its records are replayed into the shard in log order, and then its callback runs. * A
+  write that times out fails with an error, but is still replayed if it is committed later, because the log is the source of truth. *
+  Transactional records are held until their marker is committed, and are then replayed or dropped, as they are when the log is loaded. *
+  When this broker loses leadership of the partition, all pending writes fail and are no longer replayed.
 """
 
 from __future__ import annotations
@@ -121,7 +119,7 @@ class PendingWrites:
         """Writes that timed out. They have failed with an error but may still be committed."""
         self._timer = Alarm(clock)
         """A single timeout timer for all uncommitted writes, which is cheaper than one timer per write. The timer is set to the oldest
-        write's deadline and is not cancelled if that write completes in time.
+        write's deadline and is left running even if that write completes in time.
         """
         self._is_closed = False
 

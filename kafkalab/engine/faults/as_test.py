@@ -88,8 +88,8 @@ def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, in
     :param topics: the topics that the test needs, with their partition counts. Topics referenced by the fault rules are added
         automatically.
     :param inputs: the topics that the application only reads. All other topics are outputs. If omitted, the inputs are inferred from the
-        fault rules. If no rule targets a consumer, there are no inputs. Otherwise every topic is an input unless a non-consumer rule names
-        it.
+        fault rules. If at least one rule targets a consumer, the inputs are all topics that are not named by a non-consumer rule. Otherwise
+        there are no inputs.
     """
     assert rules, "a test is about a rule"
     needed = dict(topics or {})
@@ -103,8 +103,8 @@ def plan_test(rules: Sequence[Rule], topics: Mapping[str, int] | None = None, in
         inputs = needed.keys() - outputs if any(map(_targets_consumer, rules)) else ()
     return FaultTestPlan(
         name=_test_name(rules[0]),
-        # Drop the application filter from the fault rules. Code under test is identified by the test runner's name, so the filter would
-        # never match.
+        # Drop the application filter from the fault rules. In a test, the broker sees the test runner's name as the application name, so
+        # the filter would never match.
         rules=[replace(rule, app=None) for rule in rules],
         topics=needed,
         inputs=[topic for topic in needed if topic in inputs],

@@ -1,7 +1,7 @@
 """Injected network faults, which block, delay, drop or throttle traffic from one party to another.
 
-Each node is a party. All other peers together form one more party, called "clients". A fault applies to one direction of all connections
-between two parties, regardless of which side opened them.
+A party is either a single node or the set of all peers that are not nodes, which is called "clients". A fault applies to one direction of
+all connections between two parties, regardless of which side opened them.
 
 As with TCP, no data is permanently lost. Data held up by a blocked link arrives when the link is restored, unless either side has closed
 the connection by then.
@@ -29,7 +29,7 @@ minutes, the connection is closed.
 SYN_FIRST_MS: Final = 1_000.0
 """The delay before TCP first retransmits a SYN packet."""
 PIECE_MS: Final = 50.0
-"""The transmission time of each chunk when data is split for a throttled link."""
+"""Data on a throttled link is split into chunks that each take this long to transmit."""
 PIECE_BYTES_MIN: Final = 256
 
 GIVEN_UP: Final = object()
@@ -78,7 +78,7 @@ class LinkFault:
         return max(0.0, self.delay_ms + chance.uniform(-self.jitter_ms, self.jitter_ms))
 
     def resending_ms(self, chance: Chance, first_ms: float = RETRANSMIT_FIRST_MS) -> float | None:
-        """Return the delay that retransmissions add to a chunk, or None if TCP gives up."""
+        """Return the delay that retransmissions add to a chunk, or None if the retransmission limit is exceeded."""
         waited_ms, wait_ms = 0.0, first_ms
         for _ in range(RETRANSMITS_MAX + 1):
             if not self.loss or chance.random() >= self.loss:

@@ -133,7 +133,8 @@ def corrupted(records: bytes, *, is_message_set: bool = False) -> bytes | None:
     """
     if is_message_set and (message := next(iter_messages(records), None)) is not None:
         changed = bytearray(records)
-        # If the message has no value, its last bytes are a length field, so corrupt the checksum instead.
+        # Flip a bit in the last byte of the value. A message without a value ends with a length field, so in that case flip a bit in the
+        # checksum instead.
         changed[message.end - 1 if message.value else MAGIC_AT - 1] ^= 1
         return bytes(changed)
     at = 0

@@ -26,7 +26,9 @@ SEARCHED_RECORDS_MAX: Final = 50_000
 _RECORDS_PER_HEADER: Final = 4
 
 Standing = Literal["plain", "committed", "open", "aborted", "commit", "abort"]
-"""A record's transaction status: non-transactional, part of a committed, open or aborted transaction, or a transaction marker."""
+"""A record's transaction status. A record is non-transactional, belongs to a transaction (committed, open or aborted), or is a transaction
+marker.
+"""
 
 
 class RecordCell(NamedTuple):
@@ -112,7 +114,7 @@ def _batches(read: Callable[[int], LogPiece], piece: LogPiece, end_offset: int) 
         for at, header in iter_headers(piece.data):
             if header.base_offset >= end_offset:
                 return
-            # Offsets can go backwards in a damaged file.
+            # Skip batches that do not advance the offset, which can occur in a corrupt file.
             if header.next_offset > next_offset:
                 next_offset = header.next_offset
                 yield piece, at, header

@@ -4,7 +4,7 @@ A KafkaLab or Apache Kafka node may be writing to the files while they are read.
 batch, a segment that is deleted during the read, and the zeros at the end of a preallocated index.
 
 Invalid data in the middle of a file is reported when it is reached. The directory reader classes raise an error. The functions that read a
-single file let the caller decide how to handle it.
+single file leave the handling of invalid data to the caller.
 
 >>> for batch in PartitionReader(Path("data/node-1/orders-0")).batches():  # doctest: +SKIP
 ...     print(batch.header.base_offset, batch.header.record_count, batch.is_valid)
@@ -180,7 +180,7 @@ def read_batches(path: Path, position: int = 0, *, end: int | None = None) -> It
 def _refill(file: BinaryIO, buffer: bytes, at: int, position: int, wanted: int) -> bytes:
     """Return the unread part of the buffer, extended with more bytes from the file."""
     rest = buffer[at:]
-    # The length in a corrupt header may be larger than the file.
+    # Limit the read to the file size, because a corrupt header may declare a much larger length.
     file_size = file.seek(0, os.SEEK_END)
     file.seek(position + len(rest))
     missing = min(max(_CHUNK_BYTES, wanted - len(rest)), max(0, file_size - position - len(rest)))

@@ -344,7 +344,7 @@ class MetadataImage:
             return
         resource = ConfigResource(record.resource_type, record.resource_name)
         delta.changed_configs.add(resource)
-        # Create a new dict, because callers may still hold the old one.
+        # Copy the dict instead of modifying it in place, because callers may still hold a reference to it.
         settings = dict(self.configs.get(resource, _NO_CONFIGS))
         if record.value is None:
             settings.pop(record.name, None)
@@ -466,9 +466,9 @@ class MetadataImage:
         """Replace this image's contents with the contents of ``other``, and add the differences to ``delta``. ``other`` must not be used
         afterwards.
 
-        The work is done as the caller advances the returned iterator. Each step compares some partitions and yields how many it compared.
-        This image changes only in the last step, and must not be modified before then. Topics that exist in both images keep their object
-        identity.
+        The replacement runs incrementally, as the caller advances the returned iterator. Each step compares some partitions and yields how
+        many it compared. This image changes only in the last step, and must not be modified before then. Topics that exist in both images
+        keep their object identity.
         """
         new_topics: list[TopicImage] = []
         changed: list[tuple[TopicImage, int, PartitionRegistration]] = []

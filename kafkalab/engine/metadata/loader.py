@@ -109,9 +109,9 @@ class MetadataLoader:
         for values in snapshot.values():
             for value in values:
                 record = decode_record(value)
-                # A snapshot does not store the records' original offsets. Topics use their position in the snapshot instead, which
-                # preserves their creation order. Other records use the snapshot's last offset, which is at least as high as their original
-                # offset.
+                # A snapshot does not store the records' original offsets. For a topic record, use its position in the snapshot as the
+                # offset, which preserves the creation order of topics. For any other record, use the snapshot's last offset, which is at
+                # least as high as the original offset.
                 image.replay(record, scratch, offset=position if isinstance(record, TopicRecord) else last_offset)
                 position += 1
                 since += 1

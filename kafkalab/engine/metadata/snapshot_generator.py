@@ -3,9 +3,9 @@
 Every node writes its own snapshots. The metadata image is first copied, which is cheap. Its records are then written a few at a time, so
 that other work is not delayed.
 
-Unlike in Kafka, a large number of partition changes also triggers a snapshot. A cluster restart changes each partition up to six times, and
-Kafka allows 20 MB of records between snapshots. Without the extra trigger, each startup would have more records to replay than the previous
-startup.
+Unlike in Kafka, a large number of partition changes also triggers a snapshot. A cluster restart changes each partition up to six times.
+With only Kafka's threshold of 20 MB between snapshots, these changes would accumulate over several restarts, and each startup would have
+more records to replay.
 """
 
 from __future__ import annotations
@@ -140,7 +140,7 @@ class SnapshotGenerator:
         writer = self._writer
         assert writer is not None, "the timer runs only while a snapshot is written"
         if not writer.file.is_open:
-            # A newer snapshot was fetched from the leader during the write.
+            # Stop writing. The file was discarded because a newer snapshot was fetched from the leader.
             self._writer = None
             return
         try:

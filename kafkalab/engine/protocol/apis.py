@@ -66,7 +66,7 @@ class ApiSpec:
         """The oldest version that the codec and the handler support.
 
         This is below ``min_version`` if Kafka 4.0 removed versions of the API (KIP-896). Brokers serve those versions only when they
-        emulate an earlier release. Version 0 of the share group APIs was never stable.
+        emulate an earlier release. Version 0 of the share group APIs is excluded, because it was never stable.
         """
         return 0 if self.on_broker and self.key < ApiKey.SHARE_GROUP_HEARTBEAT else self.min_version
 

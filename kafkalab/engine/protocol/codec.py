@@ -183,7 +183,8 @@ def read_request_header(frame: bytes, offset: int = 0) -> RequestHeader:
             client_id = frame[pos : pos + n].decode()
             pos += n
         spec = API_SPECS.get(api_key)
-        # If an ApiVersions request is newer than the supported versions, neither its body nor its tagged header fields are decoded.
+        # Read the tagged header fields only for supported versions. A client may send a newer ApiVersions request, whose tagged header
+        # fields and body are not decoded.
         if spec is not None and spec.flexible_from <= version <= spec.max_version:
             pos = pos + 1 if frame[pos] == 0 else skip_tags(frame, pos)
         return RequestHeader(api_key, version, correlation_id, client_id, pos)

@@ -109,7 +109,7 @@ def _read_value(source: _Source, depth: int, field: FieldLayout, target: str, *,
         assert field.message is not None
         reader = source.bind_later("read", partial(compile_reader, field.message))
         if field.nullable and not element and not field.is_array:
-            # Null is normally encoded as -1. Inside a tagged field, it is encoded as 0.
+            # A null nested message is marked by the byte -1 (255 unsigned). Inside a tagged field, the marker is 0.
             null = "marker == 255" if field.tag is None else "marker != 1"
             source.add(depth, "marker = data[pos]", "pos += 1", f"if {null}: {target} = None", "else:")
             depth += 1
@@ -205,7 +205,7 @@ def compile_reader(layout: Layout) -> Reader:
     for field in tagged:
         source.add(1, f"{into}{field.name} = {source.bind('default', default_object(field))}")
     if layout.is_flexible:
-        # Most messages have no tagged field.
+        # Fast path for a message without tagged fields, which is the common case.
         source.add(1, "if data[pos] == 0: pos += 1", "else:")
         if not tagged:
             source.add(2, "pos = skip_tags(data, pos)")

@@ -365,7 +365,7 @@ class RegisterControllerRecord(MetadataRecord):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class ClearElrRecord(MetadataRecord):
-    """Clear the eligible leader replicas of a topic, or of all topics if the name is empty."""
+    """Clears the eligible leader replicas of a topic, or of all topics if the name is empty."""
 
     KEY = 28
     topic_name: str = _f("string")

@@ -4,7 +4,7 @@ Each key class corresponds to one record type. See Kafka's schemas for field des
 released.
 
 Some fields have a null default in Kafka's JSON schemas. Kafka's generated classes ignore that default and use an empty array or message
-instead. A null value differs from this effective default, so it is written explicitly.
+instead. For compatibility, a null value in such a field is written explicitly rather than omitted as a default.
 """
 
 # kafka_field works like dataclasses.field, and all default values passed to it are immutable.
@@ -637,7 +637,7 @@ def decode_record(key: bytes | None, value: bytes | None) -> tuple[RecordKey, Re
 def _group_and_topic(data: bytes) -> tuple[str, str] | None:
     """Decode the group id and topic name in an offset commit key, or return None if they are malformed.
 
-    Offsets with the same group and topic share the same string objects.
+    The result is cached, so that offsets with the same group and topic share the same string objects.
     """
     if len(data) < 4:
         return None

@@ -88,7 +88,7 @@ class _MetricsReader:
             if number == 1 and isinstance(value, memoryview):
                 key = _text(value)
             elif number == 2 and isinstance(value, memoryview):
-                # Clients send strings and occasionally integers.
+                # Decode only string and integer attribute values, which are the types that clients send.
                 for kind, content in self._fields(value):
                     if kind == 1 and isinstance(content, memoryview):
                         text = _text(content)
@@ -113,5 +113,5 @@ class _MetricsReader:
 
 
 def _text(data: memoryview) -> str:
-    # A UTF-8 character takes at most four bytes.
+    # Decode only as many bytes as the length limit can require. A UTF-8 character takes at most four bytes.
     return bytes(data[: 4 * TEXT_LENGTH_MAX]).decode(errors="replace")[:TEXT_LENGTH_MAX]

@@ -2,7 +2,7 @@
 missing from kio 0.6, and the schemas of the versions that Kafka 4.0 removed.
 
 The schema for a new version is derived from the previous version of the message, if there is one. The schema for a removed version is
-derived from the next version. Fields that Kafka 4.4 merely renamed keep their kio names.
+derived from the version that follows it. Fields that Kafka 4.4 merely renamed keep their kio names.
 """
 
 from __future__ import annotations

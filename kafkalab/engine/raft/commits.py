@@ -1,8 +1,8 @@
 """Delivers committed records to the Raft listener in order, exactly once, and never from within an append call.
 
-A node that joins late or restarts may have a long log or a large snapshot to apply. Kafka does this work in a separate thread. Here it
-shares the event loop with fetches, votes and heartbeats. To keep the loop responsive, each iteration delivers only a limited number of
-records. The remaining records are read from the log in later iterations.
+A node that joins late or restarts may have a long log or a large snapshot to apply. Kafka does this work in a separate thread. In KafkaLab,
+the work shares the event loop with fetches, votes and heartbeats. To keep the loop responsive, each iteration delivers only a limited
+number of records. The remaining records are read from the log in later iterations.
 """
 
 from __future__ import annotations
@@ -95,8 +95,8 @@ class CommitFeed:
         """Deliver the next few committed records to the Raft listener, and return how many were delivered."""
         loading = self._loading
         if loading is None or not self._log.has_snapshot(loading[0].snapshot_id):
-            # The snapshot may have been deleted while it was loading. A snapshot is deleted only after the log start offset has passed it,
-            # so a newer snapshot must be available.
+            # If the snapshot was deleted while it was loading, start over with a newer snapshot. One must exist, because a snapshot is
+            # deleted only after the log start offset has passed it.
             self._loading = None
             snapshot = self._snapshot_due()
             self._has_begun = True

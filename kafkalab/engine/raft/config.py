@@ -27,7 +27,8 @@ class RaftConfig:
     boot_election_wait_ms: int = 60
     """How long a newly started member waits for a leader before it starts an election. The wait doubles with each attempt.
 
-    The wait can be much shorter than the election timeout. Elections start with a pre-vote, which does not disrupt a healthy quorum.
+    It can safely be much shorter than the election timeout, because an election starts with a pre-vote, which does not disrupt a healthy
+    quorum.
     """
     listener_name: str = "CONTROLLER"
     auto_join: bool = False

@@ -1,8 +1,8 @@
 """Handles Vote, BeginQuorumEpoch and EndQuorumEpoch requests from other members.
 
-Every member responds to vote requests, even if its own voter set includes neither itself nor the candidate. That voter set may be outdated.
-It may have been changed by a record that this member has not fetched yet (KIP-853), or by a config change that takes effect only on
-restart.
+Every member responds to vote requests, even if its own voter set includes neither itself nor the candidate. The reason is that the local
+voter set may be outdated. The voters may have been changed by a record that this member has not fetched yet (KIP-853), or by a config
+change that takes effect only on restart.
 """
 
 from __future__ import annotations
@@ -124,16 +124,16 @@ class ElectionRequests:
             is_pre_vote=is_pre_vote,
         )
         if is_granted and not is_pre_vote and quorum.state.voted_id is None:
-            # The vote must be on disk before the response is sent.
+            # The transition persists the vote, which must be on disk before the response is sent.
             quorum.transition_to_unattached(
                 epoch, translatable("it voted for controller {node_id}").format(node_id=candidate.id), voted=candidate
             )
         self._reporter.vote_answered(candidate.id, epoch, is_granted=is_granted, is_pre_vote=is_pre_vote)
         state = quorum.state
         if not is_granted and is_pre_vote and isinstance(state, ProspectiveState) and candidate.id in state.rejected:
-            # Ask the sender for its pre-vote again. The sender rejected the earlier request because it was still following a leader, but it
-            # has since lost that leader and started its own pre-vote. The sender's log is behind the local log, so the sender will now
-            # grant the request.
+            # Resend this member's pre-vote request to the sender. The sender rejected the earlier request while it was still following a
+            # leader. It has since started its own pre-vote, so it no longer has a leader. The sender's log is behind the local log, so the
+            # sender will now grant the request.
             self._elections.request_vote(state, candidate.id)
         return self._vote(Errors.NONE, is_granted=is_granted)
 

@@ -205,7 +205,7 @@ class Elections:
         if self._quorum.state is not state:
             return
         if partition.error_code != Errors.NONE or partition.leader_epoch < state.epoch:
-            # A response for an older epoch does not apply to this request.
+            # Retry after an error, or after a response for an older epoch, which does not count as a vote.
             self._retry(state, voter_id, attempt)
             return
         state.record(voter_id, granted=partition.vote_granted)

@@ -37,8 +37,8 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 LEADER_FETCH_EVERY: Final = 2
-"""While an observer's fetches are failing, only every Nth fetch goes to the leader. The rest go to other nodes, which may know of a new
-leader.
+"""While an observer's fetches are failing, only every Nth fetch is sent to the leader. The other fetches are sent to other nodes, to find
+out whether there is a new leader.
 """
 SILENT_LEADER_FETCH_EVERY: Final = 12
 """Used instead of ``LEADER_FETCH_EVERY`` after a fetch from the leader has timed out. An unresponsive leader is retried less often, because
@@ -131,8 +131,9 @@ class Fetcher:
 
     def _send(self) -> None:
         if self._quorum.is_voter or self._can_become_voter:
-            # Flush before the next fetch, because the leader takes that fetch as proof that the records are on disk. Observers that may
-            # become voters must flush too. The leader can start counting such a node as a voter before the node learns of its promotion.
+            # Flush before the next fetch, because the leader treats that fetch as an acknowledgement that the records are on disk.
+            # Observers that may become voters must flush too. The leader can start counting such a node as a voter before the node learns
+            # of its promotion.
             self._log.flush(partial(self._handle_flushed, self._generation))
         else:
             self._send_fetch()

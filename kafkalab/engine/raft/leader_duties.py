@@ -83,8 +83,8 @@ class LeaderDuties:
             self._announce(state, voter_id)
         if state.voters:
             self._schedule_announcements(state)
-            # Defer the quorum check. If writing the quorum-state file was slow, the check could fail immediately. This node would then
-            # resign while the caller still treats it as the leader.
+            # Defer the quorum check. If writing the quorum-state file was slow, the check's deadline may already have passed. A synchronous
+            # check would then resign while the caller still treats this node as the leader.
             self._checking = self._clock.call_later(0, lambda: self._check_quorum(state))
 
     def _schedule_announcements(self, state: LeaderState) -> None:

@@ -99,7 +99,7 @@ def divergence(log: MetadataLog, offset: int, last_fetched_epoch: int) -> tuple[
     ``offset`` is the follower's log end offset, and ``last_fetched_epoch`` is the epoch of the follower's last batch.
     """
     if offset == 0 == log.log_start_offset:
-        # There are no earlier records that could differ.
+        # The follower's log is empty, so it cannot have diverged.
         return None
     epoch, end_offset = log.end_offset_for_epoch(last_fetched_epoch)
     if epoch < 0:

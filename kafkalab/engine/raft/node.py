@@ -304,7 +304,7 @@ class RaftNode:
         self._cleaner.start()
         snapshot_id = self._log.latest_snapshot_id
         if snapshot_id is not None and snapshot_id.end_offset > 0:
-            # A snapshot contains only committed records.
+            # Start the high watermark at the end of the snapshot, because a snapshot contains only committed records.
             self._quorum.advance_high_watermark(snapshot_id.end_offset)
         if (state.leader_id, state.epoch) != (UNKNOWN_LEADER, 0):
             self._listener.handle_leader_change(state.leader_id, state.epoch)
@@ -327,7 +327,8 @@ class RaftNode:
             # stopped.
             deadline = self._clock.call_later(SHUTDOWN_WAIT_MS, self._finish_shutdown)
             self._quorum.resign(translatable("it is shutting down"))
-            # If the disk fails here, the shutdown still completes at the deadline.
+            # Store the timer only after resigning. If a disk failure interrupts the resignation, the timer keeps running and completes the
+            # shutdown.
             self._shutdown_deadline = deadline
             return
         if is_leader:
@@ -410,8 +411,8 @@ class RaftNode:
             self._membership.begin(state)
         elif isinstance(state, UnattachedState):
             if not self._quorum.can_start_election or self._history.kraft_version > 0:
-                # Look for the leader by fetching, because an election may never succeed. All known voters may have changed address, or this
-                # member may have been removed from the voter set without knowing it.
+                # Also send fetches to discover the leader, because this member's elections may never succeed. For example, all known voters
+                # may have changed address, or this member may have been removed from the voter set without receiving the removal record.
                 self._fetcher.restart()
         elif isinstance(state, ResignedState):
             self._duties.announce_resignation(state)

@@ -117,8 +117,8 @@ class QuorumState:
         """Whether this member may start an election. Voters can always do so. A removed voter can also start an election until its removal
         is known to be committed.
 
-        The removed voter may be the only member that can win. Members that have not received the removal record may still need the removed
-        voter's vote, but it will not vote for them because their logs are shorter (Raft thesis, 4.2.2).
+        This is necessary because the removed voter may be the only member that can win. Members that have not received the removal record
+        may still need its vote, but it rejects their requests because their logs are shorter than its own (Raft thesis, 4.2.2).
         """
         return self._history.may_be_voter(self.local_key, self.high_watermark)
 
@@ -143,7 +143,7 @@ class QuorumState:
             # file.
             persisted = ElectionState(last_epoch)
         epoch, leader_id = persisted.epoch, persisted.leader_id
-        # Until a leader responds, all states use the short startup election timeout.
+        # Use the short startup election timeout for every restored Raft state, because no leader has responded yet.
         deadline_ms = self._clock.now_ms() + self._timeouts.election_ms()
         state: State
         if leader_id == self.node_id and self.can_start_election:

@@ -3,7 +3,8 @@
 The state is stored in ``quorum-state`` next to the metadata log, as one line of JSON in Kafka's format. A static quorum uses format version
 0. With kraft.version 1, the file uses format version 1, which includes directory ids.
 
-A vote is persisted before it is sent. A member that forgot its vote could vote twice, which could produce two leaders.
+A vote is persisted before it is sent. Otherwise a member could vote again in the same epoch after a restart, which could produce two
+leaders.
 """
 
 from __future__ import annotations
@@ -132,8 +133,8 @@ class FileQuorumStateStore:
 
     def read(self) -> ElectionState | None:
         try:
-            # Check for existence explicitly rather than relying on a failed read. When the disk is unavailable, every file can appear to be
-            # missing.
+            # Check for existence explicitly. A "file not found" error from the read would be ambiguous, because an unavailable disk can
+            # raise it too.
             if not self._storage.exists(self._path):
                 return None
             size = self._storage.size(self._path)

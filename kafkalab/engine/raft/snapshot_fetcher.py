@@ -230,6 +230,6 @@ class SnapshotFetcher:
             log.info("Node %d fetched snapshot %s; its log now starts at the end of the snapshot", self._quorum.node_id, file.snapshot_id)
             self._quorum.extend_fetch_timeout()
             self._history.reload(self._log)
-            # A snapshot contains only committed records.
+            # Advance the high watermark to the end of the snapshot, because a snapshot contains only committed records.
             self._quorum.advance_high_watermark(file.snapshot_id.end_offset)
         self._on_end(is_newer)

@@ -130,7 +130,7 @@ class SnapshotFile:
     def discard(self) -> None:
         """Delete the partial file. Do nothing if the snapshot has already been completed or discarded."""
         if self._is_open:
-            # If the disk has failed, the file is removed at the next startup.
+            # Ignore disk errors, because a leftover file is removed at the next startup.
             with contextlib.suppress(OSError):
                 self._close()
                 self._storage.remove(self._path if self._is_named else self.part)

@@ -169,7 +169,7 @@ class ProspectiveState(State):
             return is_log_up_to_date
         if self.voted_id is not None:
             return self.voted_id == candidate_id
-        # If a leader is known, this epoch's election is over.
+        # Reject the vote if a leader is known, because this epoch's election is already over.
         return self._leader_id == UNKNOWN_LEADER and is_log_up_to_date
 
 
@@ -367,7 +367,7 @@ class LeaderState(State):
     def set_voters(self, voters: VoterSet, now_ms: float) -> None:
         """Replace the voter set, preserving known replica progress.
 
-        A new voter gets a grace period in which to send its first fetch. All voters get the same grace period after an election.
+        A new voter gets a grace period in which to send its first fetch, just as all voters do after an election.
         """
         old = self.voters
         self.voters = {}

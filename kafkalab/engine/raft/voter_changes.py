@@ -114,7 +114,7 @@ class VoterChanges:
             self._finish(Errors.NONE, None)
         offset = self._history.voters_offset
         if offset is not None and offset < high_watermark and not self._history.voters.is_voter(self._local.key):
-            # Resign only after responding to the request.
+            # The leader's own removal is now committed. Resign only after the response to the pending request has been sent above.
             self._quorum.resign(translatable("it was removed from the voter set"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:

@@ -200,7 +200,7 @@ class VoterHistory:
     def forget_before(self, offset: int) -> None:
         """Drop old voter sets and kraft.version levels after the log start offset has advanced to ``offset``.
 
-        The values in effect at ``offset - 1`` are kept. They are still needed if the record at ``offset`` is uncommitted and is later
+        The values in effect at ``offset - 1`` are kept. They take effect again if the record at ``offset`` is uncommitted and is later
         truncated.
         """
         self._voters.forget_before(offset - 1)
@@ -218,7 +218,7 @@ class VoterHistory:
                         if kind is not None:
                             found = self._take(kind, record.value, record.offset) or found
                 except ApiError as error:
-                    # A member that cannot determine the voter set must not participate in the quorum.
+                    # This error is fatal, because a member that cannot determine the voter set must not participate in the quorum.
                     raise AssertionError(f"the metadata log cannot be decoded at offset {header.base_offset}: {error.message}") from error
             self.next_offset = header.next_offset
         return found
@@ -232,7 +232,7 @@ class VoterHistory:
             else:
                 return False
         except ApiError as error:
-            # A member that cannot determine the voter set must not participate in the quorum.
+            # This error is fatal, because a member that cannot determine the voter set must not participate in the quorum.
             raise AssertionError(f"the metadata log cannot be decoded at offset {offset}: {error.message}") from error
         return True
 

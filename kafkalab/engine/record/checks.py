@@ -48,7 +48,7 @@ _HIGH_WEIGHT: Final = tuple(-64 if byte & 1 else 64 for byte in range(256))
 """Maps the first byte of a zigzag varint to the multiplier for its second byte. The first byte determines the sign."""
 _DELTA_MIN: Final = -(2**63)
 _NOT_HIGHER: Final = {delta: bytes(byte for byte in range(128) if (byte >> 1) ^ -(byte & 1) <= delta) for delta in range(-64, 64)}
-"""Maps each one-byte timestamp delta to the encodings of all deltas that are less than or equal to it."""
+"""For each timestamp delta that fits in one byte, the byte values that encode that delta or a smaller one."""
 _CONTINUED: Final = bytes(range(0x80, 0x100))
 """The byte values that have the varint continuation bit set."""
 _CONTINUED_UPWARDS: Final = bytes(range(0x80, 0x100, 2))
@@ -232,7 +232,7 @@ def _largest_long_delta(data: bytes, column: bytes, first: int, step: int, count
     columns = [column]
     while not columns[-1].isascii():
         if columns[-1].translate(None, _CONTINUED) or len(columns) == VARLONG_BYTES_MAX - 1:
-            return None  # a varint of the maximum length may be invalid
+            return None  # the varints differ in length, or are so long that they need individual validation
         start = first + len(columns)
         columns.append(data[start : start + step * count : step])
     if column.translate(None, _CONTINUED_UPWARDS):

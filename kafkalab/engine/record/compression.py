@@ -196,8 +196,8 @@ class _OverBudget(Exception):
 
 
 def _decompress_into(decompress_into: Callable[[Any, bytearray], int], data: bytes | memoryview, budget: int) -> bytes:
-    # Estimate the decompressed size. This estimate is nearly always large enough, and avoids allocating a maximum-size buffer for corrupt
-    # data.
+    # Start with an estimate of the decompressed size, which is nearly always large enough. Starting small avoids allocating a maximum-size
+    # buffer for corrupt data.
     guess = max(_GUESS_BYTES_MIN, 16 * len(data))
     while True:
         output = bytearray(min(guess, budget))
@@ -261,7 +261,7 @@ def _decompress_snappy(data: memoryview, budget: int) -> bytes:
 
 def _snappy_pieces(data: memoryview, block_bytes_max: int) -> Iterator[bytes]:
     if bytes(data[:8]) != _XERIAL_MAGIC:
-        # librdkafka and others write a single raw block.
+        # librdkafka and some other clients write a single raw Snappy block, without the xerial framing.
         yield _snappy_block(data, block_bytes_max)
         return
     if len(data) < len(_XERIAL_HEADER):
@@ -289,8 +289,8 @@ def _lz4_blocks(data: memoryview, level: int | None) -> Iterator[bytes]:
         if level is None or level == _LZ4_FAST_LEVEL:
             packed = bytes(cramjam.lz4.compress_block(block, store_size=False))
         else:
-            # cramjam offers LZ4 high compression only for whole frames. The input is small enough that the frame contains a single
-            # independent block.
+            # cramjam offers LZ4 high compression only for whole frames, so compress a frame and extract its block. The input is small
+            # enough to fit in a single independent block.
             frame = bytes(cramjam.lz4.compress(block, level=level))
             start_of_block = len(_LZ4_FRAME_HEADER) + 4
             size = int.from_bytes(frame[len(_LZ4_FRAME_HEADER) : start_of_block], "little") & ~_LZ4_STORED_BIT

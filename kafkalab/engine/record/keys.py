@@ -19,7 +19,7 @@ from kafkalab.engine.common.errors import ApiError, Errors
 from kafkalab.engine.record.batch import VARLONG_BYTES_MAX, read_varint
 
 STRETCH_RECORDS_MAX: Final = 1024
-"""The maximum number of records to parse into one :class:`Stretch`. The caller can do other work between stretches."""
+"""The maximum number of records to parse into one :class:`Stretch`. The limit lets the caller yield to other work regularly."""
 
 _RUN_RECORDS_MIN: Final = 32
 """The minimum number of consecutive equal-sized records for bulk key extraction. With fewer records, it is faster to parse them
@@ -72,8 +72,8 @@ def iter_stretches(data: bytes, record_count: int, at: int = 0, end: int | None 
                 at = run.end
                 walk = _WALK_RECORDS_MIN
                 continue
-        # No run of equal-sized records starts here, so parse records individually. After each miss, parse more records before looking for a
-        # run again.
+        # No run of equal-sized records starts here, so parse records individually. Each time the search for a run fails, increase the
+        # number of records to parse before the next search.
         stretch = _walk(data, at, min(left, walk))
         yield stretch
         left -= len(stretch.keys)
@@ -188,10 +188,10 @@ def _walk(data: bytes, at: int, count: int) -> Stretch:
             else:
                 length, place = read_varint(head, 0)
                 end, place = at + place + length, place + 1
-            while head[place] >= 0x80:  # the timestamp delta
+            while head[place] >= 0x80:  # skip the timestamp delta
                 place += 1
             place += 1
-            while head[place] >= 0x80:  # the offset delta
+            while head[place] >= 0x80:  # skip the offset delta
                 place += 1
             size = sizes[head[place + 1]]
             if size >= 0:
@@ -203,7 +203,7 @@ def _walk(data: bytes, at: int, count: int) -> Stretch:
                 stop = at + max(size, 0)
                 keys.append(data[at:stop] if size >= 0 else None)
             if data[stop] & 1:
-                # In zigzag encoding, odd values are negative, and -1 (null) is the only valid negative size.
+                # An odd zigzag varint is negative, and the only valid negative value size is -1 (null), so this record is a tombstone.
                 tombstones.add(starts[-1])
             if stop >= end:
                 raise _malformed("a field is longer than its record")

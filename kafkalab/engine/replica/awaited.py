@@ -31,7 +31,9 @@ class AwaitedFollowers:
         self._awaited: dict[int, tuple[set[HostedPartition], float]] = {}
 
     def expect(self, led: Iterable[HostedPartition]) -> set[int]:
-        """Register partitions that start a new leader epoch. Return the followers that must fetch them."""
+        """Register partitions that have entered a new leader epoch with this broker as their leader. Return the followers that must fetch
+        them.
+        """
         due_ms = self._clock.now_ms() + AWAITED_MAX_MS
         followers: set[int] = set()
         for partition in led:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class FetchHost(Protocol):
-    """The broker operations that a delayed fetch uses when it wakes up."""
+    """The broker operations that are needed to complete a delayed fetch."""
 
     def collect(self, fetch: FetchOperation) -> tuple[list[PartitionResponse | None], int]:
         """Read the requested partitions. Return the response for each partition, and the total size of the records in bytes. A response of
@@ -126,7 +126,7 @@ class FetchOperation:
 
     def _refresh(self) -> None:
         if self.tracker is not None:
-            # Update the list in place, because the response is built from the same list.
+            # Update the list in place, because the code that builds the response holds a reference to it.
             self.items[:] = self.tracker.dirty
 
     def forget(self) -> None:

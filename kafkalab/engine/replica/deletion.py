@@ -44,7 +44,8 @@ def low_watermark(partition: HostedPartition) -> int:
     """The lowest log start offset among the live replicas, or -1 if any replica's offset is unknown."""
     offset = partition.log.log_start_offset
     if partition.future_log is not None:
-        # Include the future replica. It will replace the current log, so it must have deleted the records too.
+        # Include the future replica. It will replace the current log, so the deletion is not complete until the records are gone from the
+        # future replica too.
         offset = min(offset, partition.future_log.log_start_offset)
     for replica in partition.isr.remotes.values():
         if replica.log_start_offset < offset and partition.brokers.is_alive(replica.broker_id):

@@ -111,8 +111,8 @@ class FetchSession:
                 tracker.forget(gone)
 
     def to_read(self, replica_epoch: int) -> list[FetchItem]:
-        """Return the partitions that a fetch must read. For a follower, these are the partitions marked as changed. For a consumer, they
-        are all partitions in the session.
+        """Return the partitions that a fetch must read. For a follower, these are the partitions marked as changed. For a consumer, every
+        partition in the session is returned.
         """
         tracker = self.tracker
         if tracker is None:
@@ -185,7 +185,8 @@ class FetchContext:
                 if dirty is not None and item.is_seen and not item.pending:
                     dirty.pop(item, None)
                 continue
-            # Resend all values after an error or a diverging epoch, because the fetcher ignores the rest of this partition's response.
+            # The fetcher ignores the other fields of a partition response that has an error or a diverging epoch, so send those fields
+            # again in the next response.
             item.sent_high_watermark = -1 if failed or "diverging_epoch" in result else high_watermark
             item.sent_log_start_offset = log_start_offset
             if has_records:

@@ -17,8 +17,8 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import FetchResponse
 
 STEPS_MAX: Final = 5_000
-"""The maximum number of steps that one :class:`HoleFinder` may take. A step is one batch header, 4 records or 4 KiB of data. Each step
-blocks the node for about two microseconds.
+"""The maximum number of steps that one :class:`HoleFinder` may take. Reading one batch header, 4 records or 4 KiB of data counts as one
+step. Each step blocks the node for about two microseconds.
 """
 _RECORDS_PER_STEP: Final = 4
 _STEP_BYTES: Final = 4_096

@@ -146,7 +146,7 @@ class ReplicaFetcher:
             old.timer.cancel()
         self._copies[key] = _Copy(partition)
         self._session.add(key)
-        # New metadata confirms that the remote broker is a leader, so cancel the retry backoff.
+        # The new metadata names the remote broker as a leader, so it is probably reachable again. Cancel the retry backoff.
         self._retry.cancel()
         if not self._is_in_flight and not self._start.is_set:
             # Send on the next event loop iteration, to batch all partitions from the same metadata update.
@@ -500,7 +500,7 @@ class ReplicaFetcher:
             partition = copy.partition
             log_end = partition.log.log_end_offset
             if leader_start <= log_end:
-                # The leader's log changed between the requests, or its responses are inconsistent.
+                # Retry later. Either the leader's log changed between the requests, or the leader's responses are inconsistent.
                 self._delay(key, copy)
                 return
             try:

@@ -1,7 +1,7 @@
 """Assigns this broker's follower partitions to replica fetchers.
 
-There are up to ``num.replica.fetchers`` fetchers per leader broker. The assignment depends only on the partition name, so no two fetchers
-replicate the same partition.
+There are up to ``num.replica.fetchers`` fetchers per leader broker. The assignment depends only on the partition name, so a partition
+always maps to the same fetcher and is never replicated by two fetchers at once.
 """
 
 from __future__ import annotations

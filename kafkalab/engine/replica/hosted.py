@@ -270,13 +270,13 @@ class HostedReplicas:
         key = (topic.name, index)
         partition = self.partitions.get(key)
         if partition is None:
-            # The replica's log directory has failed. Stale metadata may still list a different directory.
+            # Do not open a replica whose log directory has failed, even if stale metadata lists a different directory for it.
             if self._offline.get(key) == topic.topic_id:
                 return
             try:
                 partition = self._open(topic, index, registration)
             except UnreadableLog:
-                # The log manager has already reported the cause.
+                # Do not log the error, because the log manager has already reported it.
                 self._offline[key] = topic.topic_id
                 self._report_unusable(topic.topic_id, key)
                 self._reopening.forget(key)
@@ -325,7 +325,7 @@ class HostedReplicas:
                 raise ApiError(Errors.KAFKA_STORAGE_ERROR, "it may be in an offline log directory")
             replica_log = self._log_manager.get_or_create(tp, topic.topic_id, log_config, directory_id=directory_id)
         elif replica_log.topic_id is None:
-            # Without a topic id, the log could later be attributed to another topic with the same name.
+            # Store the topic id. Otherwise the log could later be attributed to another topic with the same name.
             self._log_manager.assign_topic_id(replica_log, topic.topic_id)
         replica_log.config = log_config
         return HostedPartition(tp, topic.topic_id, self.node_id, replica_log, self._host, high_watermark=self._high_watermarks.take(tp))
@@ -380,7 +380,7 @@ class HostedReplicas:
             partition = self.partitions.get((topic, index))
             if partition is not None:
                 partition.log.config = log_config
-                # The segment telemetry includes the retention configs.
+                # Refresh the partition's segment telemetry, because it includes the retention configs.
                 self._levels.mark(partition)
                 if partition.future_log is not None:
                     partition.future_log.config = log_config

@@ -122,8 +122,9 @@ class Isr:
                 own_epoch = self._brokers.epoch_of(broker_id)
                 epochs.append(UNKNOWN_BROKER_EPOCH if own_epoch is None else own_epoch)
             else:
-                # The broker epoch is unknown for an ISR member that has not fetched yet. This is safe. If that broker has restarted, the
-                # controller has already removed it from the ISR. The proposal then has a stale partition epoch and is rejected.
+                # Send an unknown broker epoch for an ISR member that has not fetched yet. This is safe even if that broker has restarted:
+                # the controller would already have removed it from the ISR, so the proposal would be rejected for its stale partition
+                # epoch.
                 remote = self.remotes.get(broker_id)
                 epochs.append(UNKNOWN_BROKER_EPOCH if remote is None or remote.broker_epoch == NEVER_FETCHED else remote.broker_epoch)
         self.pending = IsrProposal(isr, tuple(epochs), joining, leader_epoch, partition_epoch)

@@ -29,7 +29,7 @@ REQUEST_TIMEOUT_MS: Final = 10_000.0
 
 # These errors mean that the controller has not applied the change and never will.
 _REFUSED: Final = frozenset({Errors.OPERATION_NOT_ATTEMPTED, Errors.INELIGIBLE_REPLICA})
-# These errors mean that the leader's metadata is stale. The upcoming metadata update resolves the change.
+# These errors mean that the leader's metadata is stale. The ISR change stays pending until the next metadata update shows its outcome.
 _SETTLED_BY_METADATA: Final = frozenset(
     {
         Errors.UNKNOWN_TOPIC_OR_PARTITION,

@@ -69,7 +69,7 @@ class ReplicaManager:
         directory_reports: DirectoryReports | None = None,
     ) -> None:
         """:param is_caught_up: returns whether a metadata image contains the registration that this broker made at its latest startup.
-            Earlier images are replayed history, so they never cause the broker to lead, replicate or delete a partition.
+            Earlier images describe a past state of the cluster, so they never cause the broker to lead, replicate or delete a partition.
         :param directory_reports: if given, replica directory assignments are sent to this object rather than to the controller.
         """
         self.node_id = node_id
@@ -182,7 +182,7 @@ class ReplicaManager:
 
     def checkpoint_high_watermarks(self) -> None:
         """Write the high watermarks of all replicas."""
-        # Keep the pre-restart checkpoint until metadata has been applied.
+        # No replicas are open until metadata has been applied, so an earlier write would erase the checkpoint from before the restart.
         if self._hosted.is_applied:
             self._high_watermarks.write(self._partitions.values())
 

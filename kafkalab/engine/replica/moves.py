@@ -156,7 +156,8 @@ class LogDirMoves:
         """Copy the next chunk of records to the future replica. Return False if there is nothing left to copy."""
         position = copy.log_end_offset
         if position < replica.log_start_offset:
-            # The copied records have since been deleted from the source replica.
+            # All records copied so far have since been deleted from the source replica, so restart the copy at the source's log start
+            # offset.
             copy.truncate_fully_and_start_at(replica.log_start_offset)
             position = copy.log_end_offset
         if position >= replica.log_end_offset:
@@ -164,7 +165,8 @@ class LogDirMoves:
         batches = replica.read(position, SLICE_BYTES)
         base_offset = read_header(batches).base_offset
         if base_offset < position and copy.log_start_offset == position:
-            # Record deletion left the log start offset in the middle of a batch, but batches are always copied whole.
+            # Record deletion left the log start offset in the middle of a batch. Batches are always copied whole, so restart the copy at
+            # the batch's base offset.
             copy.truncate_fully_and_start_at(base_offset)
         copy.append_as_follower(batches)
         self._quota.record(len(batches))
@@ -172,7 +174,7 @@ class LogDirMoves:
 
     def _flushed(self, partition: HostedPartition, move: _Move, refusal: ApiError | None) -> None:
         if refusal is not None or not self._is_current(partition, move):
-            # The log manager handles the error.
+            # The flush failed or the move is no longer current. Flush errors are handled by the log manager.
             return
         directory_id = self._log_manager.directories.id_of(move.copy.log_dir)
         if directory_id is None:

@@ -59,7 +59,7 @@ class ReplicaOutlines:
 
     def tell(self, log: Log, remains: Remains) -> None:
         """Report a log's leader epochs, transactions and compaction state to telemetry."""
-        # The next fetch or compaction will hit the same disk error and report it.
+        # Ignore disk errors here. The next fetch or compaction will hit the same error and report it.
         with suppress(OSError, ApiError):
             if self._is_plain_and_unchanged(log):
                 return

@@ -118,8 +118,8 @@ class HostedPartition:
         is_new_epoch = registration.leader_epoch > self.leader_epoch
         was_leader = self.is_leader
         if was_leader and not is_new_epoch and registration.partition_epoch <= self.partition_epoch:
-            # This broker proposed the ISR change and has already applied it from the controller's response. However, the response does not
-            # include the replica list, and the change may have completed a reassignment.
+            # This broker proposed the ISR change and has already applied it from the controller's response. The replica list may still need
+            # updating, because the change may have completed a reassignment and the response does not include that list.
             if registration.partition_epoch == self.partition_epoch and registration.replicas != self.replicas:
                 self._assign(registration.replicas)
                 self.isr.assign(registration.replicas)
@@ -219,7 +219,7 @@ class HostedPartition:
         """Revert to the committed ISR after the controller has definitively rejected the proposal."""
         if self.isr.pending is proposal:
             self._commit_isr(self.isr.committed)
-            # The proposal may have added a replica that was holding back the high watermark.
+            # The high watermark may now advance, because it no longer depends on a replica that the rejected proposal would have added.
             self.maybe_advance_high_watermark(now_ms)
 
     # --- the leader's log and the high watermark --------------------------------------------------
@@ -276,7 +276,7 @@ class HostedPartition:
         self.high_watermark = offset
         if not self.is_changed:
             self.host.mark_changed(self)
-        # Delayed follower fetches are not woken. Followers get the new high watermark in their next fetch response.
+        # Do not wake the delayed follower fetches. Followers get the new high watermark in their next fetch response.
         fetches = self.fetches
         if fetches.tracked:
             fetches.mark_dirty()

@@ -120,7 +120,7 @@ def read(partition: HostedPartition, fetch: FetchOperation, item: FetchItem, max
     log_end = log.log_end_offset
     if fetch.is_follower:
         if fetch.replica_id not in partition.isr.remotes:
-            # This broker may not yet have received the metadata that assigns a replica to the fetching broker.
+            # The fetching broker is not a known replica. Return a retriable error, because this broker's metadata may be out of date.
             raise ApiError(Errors.UNKNOWN_LEADER_EPOCH if item.current_leader_epoch >= 0 else Errors.NOT_LEADER_OR_FOLLOWER)
         if partition.brokers.is_stale(fetch.replica_id, fetch.replica_epoch):
             raise ApiError(Errors.NOT_LEADER_OR_FOLLOWER, f"Broker epoch {fetch.replica_epoch} of broker {fetch.replica_id} is stale")

@@ -42,7 +42,8 @@ class ReplicaReader:
         if fetch.is_follower:
             now_ms = self._clock.now_ms()
             for item in fetch.items:
-                # Skip the partition lookup if this fetch item already has an error. Its topic name may now refer to a different topic.
+                # Skip the partition lookup if this fetch item already has an error. The item's topic name may now belong to a different
+                # topic.
                 partition = None if item.error else partitions.get(item.key)
                 found = MUST_ANSWER if partition is None else note_follower_fetch(partition, fetch, item, now_ms)
                 if found:
@@ -82,8 +83,8 @@ class ReplicaReader:
     def _has_data(self, tracker: FollowerTracker) -> bool:
         """Whether records were appended to any partition in the follower's fetch session while the fetch was being handled.
 
-        The fetch may advance a high watermark and complete a write. That write can trigger appends to other partitions, which the fetch is
-        not watching yet.
+        This can happen if the fetch advances a high watermark and completes a write whose callback appends to other partitions. The fetch
+        is not watching those partitions yet, so it would miss the appends.
         """
         for item in tracker.dirty:
             partition = self._partitions.get(item.key)

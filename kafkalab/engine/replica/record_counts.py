@@ -1,7 +1,7 @@
 """Counts the offsets that compaction removed, so that the UI can show how many records a log holds.
 
 The record count is not stored anywhere, so it is computed from the batch headers of the compacted segments. Each segment is read once. The
-same pass finds the oldest delete horizon, and lists the offset gaps unless there are too many.
+same pass finds the oldest delete horizon and collects the offset gaps, up to a limit.
 """
 
 from __future__ import annotations
@@ -130,7 +130,7 @@ class RecordCounts:
                     if self._batches_left <= 0:
                         break
             except (OSError, ApiError):
-                # The next fetch or compaction will hit the same error and report it.
+                # Do not report the error here. The next fetch or compaction will hit the same error and report it.
                 count.has_failed = True
         return count.position + HEADER_BYTES > segment.size
 
@@ -138,7 +138,8 @@ class RecordCounts:
         has_holes = count.holes is not None and header.record_count <= header.last_offset_delta
         is_older = bool(header.attributes & DELETE_HORIZON_BIT) and not 0 <= count.delete_horizon_ms <= header.base_timestamp
         stretches = self._stretches(segment, position, header) if has_holes or is_older else []
-        # A batch keeps its delete horizon even after its last tombstone is removed.
+        # Use the delete horizon only if the batch still contains a marker or a tombstone. A batch keeps its delete horizon even after its
+        # last tombstone is removed.
         if is_older and (header.is_control or not all(all(values_by_record(stretch)) for stretch in stretches)):
             count.delete_horizon_ms = header.base_timestamp
         if not has_holes:

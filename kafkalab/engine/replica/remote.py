@@ -48,7 +48,8 @@ class RemoteReplica:
         """
         self.tracker = None
         if not in_sync:
-            # Since its last fetch, the replica may have been removed and added again with an empty log.
+            # Treat the replica as if it had never fetched. Since its last fetch, it may have been removed and added again with an empty
+            # log.
             self.broker_epoch = NEVER_FETCHED
         self.last_caught_up_ms = now_ms if in_sync else float("-inf")
         self.last_fetch_ms = now_ms if in_sync and is_same_leader else float("-inf")

@@ -67,4 +67,6 @@ class FollowerTracker:
 
 
 TrackedItems = dict["FetchItem", FollowerTracker]
-"""A partition has one :class:`FetchItem` in each follower's fetch session. This maps each item to the tracker for its session."""
+"""A partition has one :class:`FetchItem` in each follower's fetch session. This dictionary maps each of those items to the tracker for its
+session.
+"""

@@ -68,7 +68,7 @@ class Audit:
     def _drop_one(self) -> None:
         """Evict one recorded denial to make room.
 
-        The principal with the most entries loses its oldest entry, so that one client cannot displace other clients' denials.
+        Remove the oldest entry of the principal that has the most entries, so that one client cannot displace other clients' denials.
         """
         ((principal, kept),) = self._kept_of.most_common(1)
         oldest = next(action for action in self._refusals if action.principal == principal)

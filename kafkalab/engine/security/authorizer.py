@@ -75,8 +75,8 @@ class Authorizer:
 
     def allows_on_any(self, action: AclAction) -> bool:
         """Whether the action is allowed on at least one resource of the given type, regardless of name (KIP-679)."""
-        # Build one sample resource name per ACL. The empty name tests wildcard ACLs, because no other pattern matches it. A NUL is appended
-        # to each prefix, so that the sample name cannot also match a literal ACL.
+        # For each relevant ACL, build a resource name that the ACL matches, and test the action against that name. Append a NUL to prefixes
+        # so that the name cannot also match a literal ACL. Also test the empty name, which only wildcard ACLs match.
         names = (
             acl.resource_name + ("\0" if acl.pattern_type is PatternType.PREFIXED else "")
             for acl in self.index.acls.values()

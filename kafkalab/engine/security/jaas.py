@@ -96,7 +96,7 @@ def _jaas_path(java_options: str) -> str:
     try:
         options = split_java_options(java_options)
     except ValueError:
-        # Kafka's shell scripts treat a lone quote as an ordinary character.
+        # Fall back to splitting on whitespace, because Kafka's shell scripts treat an unmatched quote as an ordinary character.
         options = java_options.split()
     option = next((option for option in reversed(options) if option.startswith(_JAAS_OPTION)), "")
     path = option.removeprefix(_JAAS_OPTION).removeprefix("=")

@@ -152,7 +152,7 @@ def _mismatch(user: str, what: str, found: object, key: str, expected: str) -> T
 
 def _user(claims: Claims, name: str) -> str:
     user = claims.get(name)
-    # JSON can encode lone surrogates, which are not valid in UTF-8.
+    # Also reject names that contain lone surrogates, which JSON can represent but UTF-8 cannot.
     if not isinstance(user, str) or not user.strip() or user.encode(errors="replace").decode() != user:
         raise TokenRefused(f"The token has no user name in the {name} claim. Its claims are {shown(', '.join(claims))}.")
     return user.strip()

@@ -118,7 +118,7 @@ class ServerConnection(asyncio.Protocol):
         """The request in progress."""
         self._request_bytes = 0
         self._pieces: list[bytes | bytearray] = []
-        """Received data that is not handled yet: a partial frame, or requests queued behind the current request."""
+        """Received data that has not been handled yet: a partial frame, or requests queued behind the current request."""
         self._have = 0
         self._need = 4
         self._reading_paused = False
@@ -320,7 +320,7 @@ class ServerConnection(asyncio.Protocol):
         """Called when a partially sent response cannot be completed, which makes the connection unusable."""
         log.info("dropped connection %d from %s: %s", self._id, self.info.client_host, error)
         if self.tap is not None:
-            # The file sender has already discarded its unsent data.
+            # The file sender has already discarded its unsent data. Record which side caused the failure.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
         self._note_end(None, error, is_by_client=False)
         self.drop()
@@ -434,7 +434,8 @@ class ServerConnection(asyncio.Protocol):
         behind = self._have - self._need
         self._have = 0
         if self._need > 4 and 0 < behind < len(pieces[-1]):
-            # Split off the next frame before joining the chunks, to avoid copying the large frame twice.
+            # Split off the bytes that belong to later frames before joining the chunks. Slicing after the join would copy a large frame a
+            # second time.
             last = pieces.pop()
             pieces.append(last[:-behind])
             self._keep(bytes(last[-behind:]))
@@ -634,8 +635,8 @@ class ServerConnection(asyncio.Protocol):
         if self._transport is not None:
             self._listener.bad_input(self, reason, detail)
             self._router.errors.closed(self.info, self._request, detail)
-        # Request capture records only the first reason given for closing a connection. Notify the listener before request capture, because
-        # the listener may have a more specific reason for a failed handshake.
+        # Request capture keeps only the first close reason that it is given. The listener is notified first (above), because it may supply
+        # a more specific reason for a failed handshake.
         if self.tap is not None:
             self.tap.closing(ClosingCause.REFUSED, detail)
         self.end()

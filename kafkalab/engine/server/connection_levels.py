@@ -55,7 +55,7 @@ class LevelSampler:
         self._gone = [0, 0, 0, 0, 0]
         self._live: set[ServerConnection] = set()
         self._closed = False
-        self._closed_counts = {False: 0, True: 0}  # keyed by whether the connection had errors
+        self._closed_counts = {False: 0, True: 0}  # closed connection counts: True = with errors, False = without
         self.bad_input: Counter[str] = Counter()
 
     def opened(self, connection: ServerConnection) -> None:

@@ -4,12 +4,12 @@ A node without link faults has no wrappers and no overhead. When a link is block
 protocol and transport of each connection on that link. The wrapper removes itself once the fault is gone and all held data has been
 delivered.
 
-Between two nodes, the receiving node applies the fault. It holds back both data and connection closes, so the sender notices the fault only
-through timeouts. A connection to an isolated node is never opened.
+Between two nodes, the receiving node applies the fault. That node holds back both data and connection closes, so the sender notices the
+fault only through timeouts. A connection to an isolated node is never opened.
 
 KafkaLab cannot inject faults inside a client, so the node also holds back the data that it sends to clients. The OS accepts connections
-before the node can intervene. As a result, an isolated client connects but then receives nothing. Faults are injected above TLS, where
-requests are readable, so the TLS handshake also succeeds.
+before the node can intervene. As a result, an isolated client connects but then receives nothing. The TLS handshake also succeeds, because
+faults are injected above the TLS layer, where requests are decrypted.
 
 Data on an accepted connection is held until the first request shows whether the peer is a node or a client. The client id alone is not
 enough, because a client could also call itself ``broker-2``. The request type is checked as well:
@@ -134,7 +134,7 @@ class FaultyLink(asyncio.Protocol):
         self._incoming = LinkQueue(links.chance)
         self._outgoing = LinkQueue(links.chance)
         self._timer: asyncio.TimerHandle | None = None
-        # The event loop starts reading one iteration after the connection is opened.
+        # Treat a new connection as reading, even though the event loop does not start reading from it until the next iteration.
         self._subject_reads = is_new or transport.is_reading()
         self._has_begun = not is_new
         self._subject_has_ended = False
@@ -159,7 +159,7 @@ class FaultyLink(asyncio.Protocol):
         faults, now_ms = self._links.faults, self._links.clock.now_ms()
         party = self._party
         self._incoming.set_fault(None if party is None else faults.incoming(party), now_ms)
-        # Between nodes, the receiving node applies the fault.
+        # Apply faults to outgoing data only for clients. Between nodes, the receiving node applies the fault.
         self._outgoing.set_fault(faults.outgoing(CLIENTS) if party == CLIENTS else None, now_ms)
         if not self._subject_has_ended:
             allowed = party is not None and self._outgoing.fault is None and not len(self._outgoing)

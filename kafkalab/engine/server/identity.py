@@ -15,7 +15,7 @@ def identity_settings(spec: NodeSpec) -> dict[str, str]:
     # A broker must know every listener name in the cluster, even for listeners that it does not expose.
     names = dict.fromkeys((CONTROLLER_LISTENER, *(endpoint.name for endpoint in spec.broker_endpoints), spec.inter_broker_listener))
     protocols = spec.config.get("listener.security.protocol.map", "")
-    # A quorum has either static voters or bootstrap servers.
+    # A quorum uses either static voters or bootstrap servers. The unused config is empty and is filtered out below.
     quorum = {
         "controller.quorum.voters": ",".join(f"{voter}@{host}:{port}" for voter, (host, port) in sorted(spec.voters.items())),
         "controller.quorum.bootstrap.servers": ",".join(f"{host}:{port}" for host, port in spec.bootstrap_servers),

@@ -49,8 +49,8 @@ Each of these responses keeps its record batches in memory. The oldest responses
 GAPS_MAX: Final = 5
 """The maximum number of in-flight batches per partition for an idempotent producer."""
 UNSENT_MS: Final = 500.0
-"""A Produce response that remains unsent for this long is reported to the ledger as undelivered. The producer may time out and retry before
-the broker detects a disconnect.
+"""A Produce response that remains unsent for this long is reported to the ledger as undelivered. Waiting for a disconnect would be too
+late, because the producer may time out and retry before the broker detects it.
 """
 FIRST_BATCHES: Final = 16
 """On a new connection, this many batches per partition are reported to the ledger individually.
@@ -234,8 +234,8 @@ class LedgerAccount:
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
-        # A closed connection may still have requests to process. Keep the connection scheduled for the next ledger report, because only
-        # open connections are checked automatically when the node is killed.
+        # A closed connection may still have requests to process. If so, keep it scheduled for the next ledger report. Otherwise, those
+        # requests would be missed if the node were killed, because the final report includes only open and scheduled connections.
         is_at_work = self._is_closed and (self._connection.request is not None or bool(self._connection.waiting_bytes()))
         return is_at_work or bool(self._answers or self._last_answers or self._fetches)
 
@@ -314,7 +314,7 @@ class LedgerAccount:
     def _new_lane(self, batch: StoredBatch) -> _WriteLane:
         """Start a new :class:`_WriteLane` to track this connection's writes to the batch's partition.
 
-        A new instance is also needed when an idempotent retry is acknowledged with an offset lower than those already tracked.
+        This method is also called when an idempotent retry is acknowledged with an offset lower than those already tracked.
         """
         partition, leader_epoch, acks = batch[:3]
         key = partition.topic_partition
@@ -474,7 +474,7 @@ class LedgerAccount:
                 end = log.end_of_read(start, records)  # type: ignore[arg-type]
                 holes = draft.hole_finder.find(log, start, end, aborted or ()) if aborted or start < (log.first_dirty_offset or 0) else ()
             except (ApiError, OSError):
-                continue  # The next read will hit the same error and report it.
+                continue  # Ignore the error here. The next read will hit the same error and report it.
             self._fetches.append(
                 (self._stats.bytes_out, self._connection.last_active_ms, partition, partition.leader_epoch, start, end, holes)
             )

@@ -72,8 +72,8 @@ class Listener:
     ) -> None:
         """:param gate: limits the number of connections.
         :param links: the faults on links to clients and other nodes.
-        :param has_room: returns whether a file descriptor is available for another connection. If not, new connections wait in
-            the backlog. Without this callback, the event loop would close them.
+        :param has_room: returns whether a file descriptor is available for another connection. If not, new connections wait in the backlog.
+            Without this callback, the event loop would accept those connections and immediately close them.
         :param on_connected: called with each accepted connection before any data is read.
         :param new_protocol: creates the protocol for an accepted socket, given the listener and the connection id.
         """
@@ -146,7 +146,7 @@ class Listener:
         self._sampler.opened(connection)
         self._on_connected(connection)
         if self._is_closed:
-            # The connection was accepted while the listener was closing, so end() and reset() missed it.
+            # The connection was accepted while the listener was closing, so end() and reset() did not close it.
             connection.reset()
             return
         self._gate.arrive(connection)

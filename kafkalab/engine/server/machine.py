@@ -39,7 +39,7 @@ from kafkalab.engine.server.node_spec import NodeSpec
 PATH_LENGTH_MAX: Final = 259
 """Windows' ``MAX_PATH``, excluding the terminating NUL."""
 LONGEST_REST: Final = f"\\-99999.{'0' * 32}-delete\\{'0' * 20}.timeindex.deleted"
-"""The longest possible path of a file within a log directory, with the topic name left out."""
+"""The longest possible path of a file within a log directory, excluding the topic name."""
 
 _OPENING_LOGS: Final = threading.Lock()
 """Ensures that only one broker opens its logs at a time.

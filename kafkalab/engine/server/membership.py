@@ -122,7 +122,7 @@ class QuorumMembership:
         )
 
     def is_caught_up(self, image: MetadataImage) -> bool:
-        """Whether the image contains this broker's current registration. Earlier metadata is outdated."""
+        """Whether the image contains this broker's current registration. An image without that registration may be stale."""
         broker = image.brokers.get(self._context.spec.node_id)
         return broker is not None and self._lifecycle.broker_epoch == broker.broker_epoch
 

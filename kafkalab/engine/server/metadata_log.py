@@ -98,8 +98,8 @@ def _out_of_order_from(log: Log) -> int | None:
             if header.base_offset > offset or header.partition_leader_epoch < 0:
                 return offset
             if header.partition_leader_epoch < epoch:
-                # Either this batch or the previous one is corrupt. Treat the previous batch as corrupt if the epochs would be in order
-                # without it.
+                # Either this batch or the previous one is corrupt. If removing the previous batch would put the epochs in order, treat that
+                # batch as the corrupt one.
                 return last_offset if header.partition_leader_epoch >= epoch_before_last else offset
             last_offset, epoch_before_last = offset, epoch
             offset, epoch = header.next_offset, header.partition_leader_epoch
@@ -118,7 +118,7 @@ def _check_last_epoch(log: Log, storage: Storage, directory: Path) -> None:
     try:
         state = FileQuorumStateStore(storage, directory).read()
     except QuorumStateError:
-        # Raft reads the same file later, and will report the error and stop the node.
+        # Ignore the error here. The Raft layer reads the same file later, and will then report the error and stop the node.
         return
     if state is not None and log.latest_epoch > state.epoch:
         log.close()

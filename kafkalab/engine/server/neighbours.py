@@ -1,4 +1,4 @@
-"""Tracks which nodes in this process are busy with requests. They share the GIL, so one node's background work delays the others."""
+"""Tracks which nodes in this process are busy with requests. The nodes share the GIL, so one node's background work delays the others."""
 
 from __future__ import annotations
 
@@ -57,6 +57,6 @@ class Neighbour:
         self._reported_at, self._reported_bytes = now, appended_bytes
 
     def are_others_serving(self) -> bool:
-        """Whether another node of this process is busy with requests."""
+        """Whether another node in this process is busy with requests."""
         since = monotonic() - SERVING_S
         return any(folder != self._folder and busy_at > since for folder, busy_at in _busy_at.copy().items())

@@ -412,7 +412,7 @@ class KafkaNode:
     def _disconnect(self, on_stopped: Callable[[], None]) -> None:
         """Close all connections now, and defer closing the files to a later event loop iteration.
 
-        Sockets close at the end of the current iteration, so clients do not have to wait while the logs are flushed.
+        The sockets are not actually closed until the current iteration ends, so flushing the logs now would keep clients waiting.
         """
         if self._is_ended:
             return
@@ -443,7 +443,7 @@ class KafkaNode:
 
         def logs_closed(failures: str) -> None:
             if failures:
-                # Without a clean shutdown marker, all logs are recovered at the next startup.
+                # Logging the error is enough. The clean shutdown marker is missing, so all logs will be recovered at the next startup.
                 log.error("node %d could not close its logs: %s", self._spec.node_id, failures)
             if self._raft_log is None:
                 end(None)

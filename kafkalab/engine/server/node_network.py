@@ -90,7 +90,8 @@ class PeerConnection(asyncio.Protocol):
         if self._transport is None:
             self._unsent.extend(chunks)
         elif self._transport.is_closing():
-            # Writing now would raise an exception in winloop. The next loop iteration reports the lost connection, which fails the request.
+            # Writing now would raise an exception in winloop. The request will fail in the next loop iteration, when the lost connection is
+            # reported.
             return
         elif len(chunks) == 1:
             self._transport.write(chunks[0])

@@ -244,7 +244,7 @@ class NodeRunner:
                 self._loop.run_until_complete(turn)
             except RuntimeError:
                 if not turn.done():
-                    continue  # The node was killed while closing its files, which stopped the loop a second time.
+                    continue  # Retry. The loop was stopped again because the node was killed while closing its files.
             return
 
     async def _boot(self) -> None:
@@ -276,7 +276,7 @@ class NodeRunner:
         """Handle an exception in a callback. A failed assertion terminates the node; anything else is logged."""
         error = context.get("exception")
         if isinstance(error, ApiError) and error.error is Errors.KAFKA_STORAGE_ERROR:
-            # The disk failure was already reported and handled where it occurred.
+            # Only log the error, because the disk failure was already reported and handled where it occurred.
             log.error("node %d: %s", self.spec.node_id, error)
             return
         log.error("node %d: %s", self.spec.node_id, context.get("message"), exc_info=error)

@@ -65,8 +65,8 @@ class Receipt:
 
     def __init__(self) -> None:
         self.read_bytes = 0
-        """The number of response bytes that are known to have reached the client while the connection was open. After a TCP reset, all
-        later bytes count as unread.
+        """The number of response bytes that are known to have reached the client while the connection was open. If the connection is reset,
+        any bytes beyond this count are treated as unread.
         """
         self.has_unsent = False
         """Whether some response data was still unsent at the last check. If so, a new request does not prove that the client received the
@@ -92,7 +92,7 @@ class Receipt:
         """Called before a non-Produce response is written.
 
         An application may exit as soon as its record is acknowledged, while its client library still has background requests in flight.
-        Responding to such a request causes a reset, which does not mean that earlier responses were lost.
+        Responding to such a request causes a TCP reset even though no earlier response was lost.
         """
         sent = connection.info.stats.bytes_out
         if self.read_bytes < sent and self._final_bytes is None:
@@ -132,12 +132,13 @@ class Receipt:
     def _finish(self, connection: SendingConnection, transport: asyncio.Transport | None, reset: Exception | None) -> None:
         taken = connection.taken_bytes()
         if reset is not None:
-            # A reset proves only that the last byte was not read. The client may have read some of the responses before it disconnected.
+            # A TCP reset proves only that the client left at least one byte unread. The client may have read some of the responses before
+            # it disconnected.
             if isinstance(reset, ConnectionResetError):
                 self.accepted_bytes = taken - 1
             else:
-                # This error normally means that the client's OS rejected the data. However, Java half-closes a socket before closing it, so
-                # the error also occurs if the data was accepted but never read.
+                # Any other socket error normally means that the client's OS rejected the data. However, Java half-closes a socket before
+                # closing it, so the error also occurs if the data was accepted but never read.
                 self.accepted_bytes = max(min(taken, self.write_ends[0]), min(taken - 1, acknowledged_bytes(transport)))
             begins, ends = self._non_produce_span
             # If the last response was not a Produce response, the reset may simply mean that the client did not read that response. The

@@ -120,7 +120,7 @@ class Tap:
         self._number = stats.requests
         self._begun_bytes = stats.bytes_in - len(connection.waiting_bytes())
         self._arrivals: deque[tuple[int, float]] = deque([(stats.bytes_in, _monotonic() * 1000)])
-        """A (total bytes received, time) pair for each socket read whose requests have not all been started yet."""
+        """A (total bytes received, time) pair for each socket read that still contains a request that has not started."""
         self._ctx: RequestContext | None = None
         self._current = _NO_REQUEST
         self._current_number = 0
@@ -172,8 +172,8 @@ class Tap:
             self._owner.changed(self)
 
     def ruled(self) -> None:
-        """Called when the fault rules have been evaluated for the current request. The request may already have been captured as
-        waiting.
+        """Called when the fault rules have been evaluated for the current request. The request may already have been captured in the
+        WAITING state.
         """
         self._owner.changed(self)
 
@@ -433,8 +433,8 @@ class Tap:
             queued = islice(self._read_requests(self._connection.waiting_bytes()), QUEUED_SHOWN_MAX)
             yield TROUBLE_KIND, Delivery.QUEUED, [self._row(asked, None) for asked, _ in queued]
         if not self._is_closed:
-            # A killed process cannot report that its connections closed. Submit the "connection closed" entry in advance, so that the entry
-            # is available to the capture buffer if the process is killed.
+            # A killed process cannot report that its connections closed. Send the "connection closed" entry to the capture buffer in
+            # advance, so that it can be shown if the process is killed.
             yield CONNECTION_KIND, Delivery.NOT_EXPECTED, [self._closing_row()]
 
     def _describe(self, wall_offset_ms: float) -> CapturedConnection:

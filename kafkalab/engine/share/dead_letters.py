@@ -138,7 +138,8 @@ class _LetterDelivery:
             self._retry(error)
             return
         if error:
-            # The next batch may still succeed, e.g. if this batch failed only because it contains an oversized record.
+            # Record the failure and continue. The next batch may still succeed, e.g. if this batch failed only because it contains an
+            # oversized record.
             self._failure = self._refusal(error)
         else:
             self._written += len(self._batch)

@@ -1,8 +1,8 @@
 """Manages a broker's share sessions and the share-partitions that it leads.
 
 A share-partition is loaded on its group's first fetch and closed when the leader epoch changes. It is also closed when the group has no
-sessions left on this broker. This prevents stale state, because the leader is not notified when an empty group's offsets are altered or
-deleted.
+sessions left on this broker. Otherwise its state could become stale, because the leader is not notified when an empty group's offsets are
+altered or deleted.
 """
 
 from __future__ import annotations
@@ -157,14 +157,14 @@ class ShareLeader:
             del self._groups[group_id]
 
     def storage_failed(self, partition: HostedPartition, error: Exception) -> None:
-        # Handle the storage failure in a later loop iteration. The handler completes all of the partition's fetches, which would include
-        # the fetch that is running now.
+        # Handle the storage failure in a later loop iteration. The handler completes all of the partition's fetches, so calling it now
+        # would reenter the fetch that is in progress.
         self.clock.call_later(0, lambda: self._replicas.storage_failed(partition, error))
 
     # --- leadership and settings -----------------------------------------------------------------
 
     def on_leader(self, tp: TopicPartition, leader_epoch: int) -> None:
-        """Force a reload of the partition's share group state, because another leader may have changed that state in the meantime."""
+        """Force a reload of the partition's share group state, because another leader may have changed that state since it was loaded."""
         for share in [share for group in self._groups.values() if (share := group.shares.get(tp)) is not None]:
             if share.leader_epoch != leader_epoch:
                 share.close(ApiError(Errors.NOT_LEADER_OR_FOLLOWER))

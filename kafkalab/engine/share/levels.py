@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 LINGER_MS: Final = 2_000
 """How long a closed share-partition stays in telemetry if a record's final delivery attempt has just failed.
 
-The diagnostic checks poll telemetry periodically. This delay gives them four chances to see the failure.
+The delay spans four polling intervals of the diagnostic checks, so that they do not miss the failure.
 """
 
 

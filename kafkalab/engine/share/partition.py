@@ -1,12 +1,10 @@
 """A share-partition delivers one partition's records to one share group, within one leader epoch.
 
-* A fetch acquires available records, which locks them to one member for a limited time. Acquisitions are not persisted, so a new
-  leader redelivers the records.
-* Every other change takes effect only after the share coordinator has persisted it. This applies to confirming an acknowledgement,
-  redelivering a released record and advancing the start offset.
-* Only one write to the share coordinator is in flight at a time. Changes made in the meantime are batched into the next write.
-* A record is archived if it is rejected, or if it is released after reaching the delivery limit. If the group has a dead-letter
-  topic, the record stays in the archiving state until its dead letter is written.
+* A fetch acquires available records, which locks them to one member for a limited time. Acquisitions are not persisted, so a new leader
+  redelivers the records. * All other changes must be persisted by the share coordinator first. Only then is an acknowledgement confirmed, a
+  released record redelivered or the start offset advanced. * Only one write to the share coordinator is in flight at a time. Changes made
+  in the meantime are batched into the next write. * A record is archived if it is rejected, or if it is released after reaching the
+  delivery limit. If the group has a dead-letter topic, the record stays in the archiving state until its dead letter is written.
 """
 
 from __future__ import annotations
@@ -139,8 +137,8 @@ class SharePartition:
         if self.error is not None:
             return
         if error in _TRANSIENT:
-            # Retry the load while the fetches keep waiting. Returning a coordinator error in a fetch response would be fatal for the Java
-            # client.
+            # Retry the load, and leave the pending fetches waiting. Returning a coordinator error in a fetch response would be fatal for
+            # the Java client.
             self._store_alarm.set(RETRY_MS, self._load)
             return
         try:

@@ -53,7 +53,7 @@ class OffsetRun:
     state: DeliveryState = AVAILABLE
     delivery_count: int = 0
     width: int = 0
-    """The total number of offsets that were sent together when these records were first delivered. Used to size redeliveries."""
+    """The total number of offsets in the delivery that first included these records. Used to limit the size of redeliveries."""
     holder: LockHolder = NO_HOLDER
     lock_ends_ms: float = 0.0
     is_pending: bool = False
@@ -95,7 +95,7 @@ class DeliveryWindow:
             if not self.end_offset <= first < end or batch.delivery_state not in list(DeliveryState) or batch.delivery_count < 0:
                 raise ApiError(Errors.UNKNOWN_SERVER_ERROR, f"The stored state contains an invalid batch: {batch}")
             self._extend(first)
-            # Acquisition locks do not survive a leader change.
+            # Make acquired records available again, because acquisition locks do not survive a leader change.
             state = AVAILABLE if batch.delivery_state == ACQUIRED else DeliveryState(batch.delivery_state)
             self.runs.append(OffsetRun(first, end, state, batch.delivery_count, end - first))
             self.end_offset = end
@@ -105,9 +105,9 @@ class DeliveryWindow:
         """Select up to ``wanted`` offsets below ``bound`` for the next delivery. Redeliveries come first, followed by new offsets if the
         in-flight window has room.
 
-        If a record crashes its consumer, all records delivered with it fail too. To isolate such a record, records that have used half of
-        their attempts are delivered in progressively smaller groups. On the last attempt, each record is delivered alone. Kafka does the
-        same.
+        If a record crashes its consumer, all records delivered with it fail too. To isolate such a record, records that have used up half
+        of their delivery attempts are delivered in progressively smaller groups. On the last attempt, each record is delivered alone. Kafka
+        does the same.
         """
         runs = [run for run in self.runs if run.is_available and run.first < bound] if self.may_have_available else []
         self.may_have_available = bool(runs) or self.end_offset > bound

@@ -144,7 +144,7 @@ class TopicCreationFailed(Event):
     topic: str
     cause: str  # a description of the failure, e.g. default.replication.factor is 3 but there is only 1 broker
     error: str = ""  # the Kafka error name, e.g. "INVALID_REPLICATION_FACTOR"
-    is_untold: bool = False  # True if the cause is hidden from the client and this is the first topic to fail for that cause
+    is_untold: bool = False  # True if the client is not told the cause, and no earlier topic has failed for the same cause
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
@@ -329,7 +329,7 @@ class GroupStateChanged(Event):
     members: int
     cause: str  # the reason for the rebalance, such as a member joining or a session timeout
     coordinator_epoch: int = -1  # the leader epoch of the group's __consumer_offsets partition
-    group_type: str = "classic"  # "classic", "consumer", "streams" or "share"; all but "classic" put the epoch in ``generation``
+    group_type: str = "classic"  # "classic", "consumer", "streams" or "share"; for non-classic groups, ``generation`` is the epoch
 
 
 class OffsetMove(NamedTuple):
@@ -372,8 +372,8 @@ class CoordinatorLoaded(Event):
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False, repr=False)
 class CoordinatorStalled(Event):
-    """A new coordinator cannot commit the tail of its log, because the partition has fewer in-sync replicas than required. Until that
-    changes, the coordinator serves only reads.
+    """A new coordinator cannot commit the tail of its log, because the partition has fewer in-sync replicas than required. The coordinator
+    serves only reads until enough replicas are in sync.
     """
 
     topic: str

@@ -23,8 +23,8 @@ FENCED_KEYS: Final = {key_class: spec.lifetime for key_class, spec in KEY_SPECS.
 class GaugeFence:
     """Detects stale gauge updates by comparing their leadership terms, such as coordinator epochs.
 
-    Each gauge value includes its term. An update that removes a gauge has no value, so the last term reported by the same node is used
-    instead.
+    Each gauge value includes its term. A removal has no value and therefore no term, so it is checked using the last term that the same
+    node reported.
     """
 
     def __init__(self) -> None:

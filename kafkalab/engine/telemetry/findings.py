@@ -55,7 +55,7 @@ class Finding:
     """The Kafka error name for a rejected request, or the reason the handshake failed for a rejected connection."""
 
     def __post_init__(self) -> None:
-        # Older recordings contain only the client id.
+        # Derive the application name from the client id, because older recordings do not include the name.
         if self.client_id and not self.application:
             object.__setattr__(self, "application", fallback_name(self.client_id))
 

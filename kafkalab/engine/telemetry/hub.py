@@ -153,8 +153,8 @@ class TelemetryHub:
     def level(self, key: LevelKey, value: Level | None, node_id: int | None = None) -> None:
         """Set the latest value of a gauge, or remove the gauge if the value is None. ``node_id`` is the reporting node, if any.
 
-        An unchanged value is redelivered only if an event has been emitted in the meantime. Readers may have derived a different state from
-        that event.
+        An unchanged value is normally not delivered again. The exception is when an event has been emitted since the last update, because
+        readers may have derived a different state from that event.
         """
         with self._lock:
             if value is None:
@@ -174,8 +174,8 @@ class TelemetryHub:
     def _store(self, key: LevelKey, value: Level | None, node_id: int | None) -> None:
         """Store a gauge update, unless it comes from a former controller, coordinator or ZooKeeper leader.
 
-        If the update is rejected, readers receive the gauge's current value again. This overwrites any state that they derived from the
-        same node's stale events.
+        If the update is rejected, readers receive the gauge's current value again. This corrects any state that readers derived from events
+        sent by the outdated node.
         """
         if type(key) in FENCED_KEYS and not self._fence.accepts(key, value, self._levels.get(key), node_id):
             return
@@ -194,7 +194,7 @@ class TelemetryHub:
             are_counters = not events and all(
                 type(key) in _COUNTER_KEYS and value is not None and key in self._levels for key, value in levels.items()
             )
-            # Apply removals last. The check for stale removals needs the node's current leadership term, which it learns from the other
+            # Apply removals last. Detecting a stale removal requires the node's current leadership term, which is taken from the other
             # updates.
             for key, value in sorted(levels.items(), key=lambda update: update[1] is None):
                 self._store(key, value, node_id)

@@ -37,7 +37,7 @@ class KeySpec(NamedTuple, Generic[V_co]):
 
     value_type: type[V_co]
     lifetime: Lifetime
-    is_counter: bool = False  # True if the gauge changes on every heartbeat; its updates need not wake readers that poll on a timer
+    is_counter: bool = False  # True if the gauge changes on every heartbeat; such updates do not need to wake polling readers
 
 
 class TypedKey(Protocol[V_co]):

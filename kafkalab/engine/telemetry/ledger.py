@@ -88,8 +88,8 @@ class LedgerEntry(NamedTuple):
     error: str = ""
     """The name of the error returned for the failed attempt."""
     failed_ms: float = -1.0
-    """The time of the failed produce attempt. As a result of this failure, the producer either resent the records or never learned whether
-    they were written.
+    """The time of the failed produce attempt that caused the producer to resend the records, or left it unsure whether they were
+    written.
     """
 
     @property
@@ -181,7 +181,7 @@ class LedgerLevel(ByFields):
     """The counts from ``producers``, broken down by both application and client id."""
 
     def __post_init__(self) -> None:
-        # Older recordings have counts only by client id.
+        # Older recordings have no per-application counts, so derive them from the per-client counts.
         if not self.applications:
             rows = tuple(row._replace(application=fallback_name(row.client_id)) for row in self.producers)
             object.__setattr__(self, "applications", rows)

@@ -51,8 +51,8 @@ OWN_CLIENT_PREFIXES: Final = ("kafkalab-host", "kafkalab-window")
 def until_sample_ms(now_ms: float, interval_ms: float = LEVEL_INTERVAL_MS) -> SampleDelay:
     """Return the delay until the next telemetry sample, given the current time in ms.
 
-    All nodes take their samples at the same moments. Otherwise, the UI could combine values from different times and show an impossible
-    state. For example, an in-sync follower's log end offset could appear to be below the leader's high watermark.
+    Sample times are aligned across all nodes. Otherwise, the UI could combine values from different times and show an impossible state. For
+    example, an in-sync follower's log end offset could appear to be below the leader's high watermark.
     """
     return SampleDelay(interval_ms - now_ms % interval_ms)
 
@@ -74,7 +74,7 @@ class QuorumKey(NamedTuple):
 
     @staticmethod
     def spec() -> KeySpec[QuorumLevel]:
-        return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)  # a role change also emits an event, which wakes readers
+        return KeySpec(QuorumLevel, Lifetime.NODE, is_counter=True)  # a role change still wakes readers, because it also emits an event
 
 
 class PartitionKey(NamedTuple):
@@ -140,7 +140,7 @@ class ConnectionKey(NamedTuple):
 
 
 class ClosedConnectionKey(NamedTuple):
-    """The gauge key for a recently closed connection. Each node has a fixed number of these keys (slots) and reuses them."""
+    """The gauge key for a recently closed connection. Each node reuses a fixed number of slots for these keys."""
 
     node_id: int
     slot: int
@@ -548,7 +548,7 @@ class GroupLevel(ByFields):
     leader_id: str
     members: tuple[GroupMemberLevel, ...]
     coordinator_epoch: int = -1  # leader epoch of the group's __consumer_offsets partition; used to detect stale updates
-    group_type: str = "classic"  # "classic", "consumer", "streams" or "share"; all but "classic" put the epoch in ``generation``
+    group_type: str = "classic"  # "classic", "consumer", "streams" or "share"; for non-classic groups, ``generation`` is the epoch
     assignment_epoch: int = -1  # the group epoch of the target assignment; -1 in classic groups
     streams: StreamsFacts | None = None  # set for a Streams application
 

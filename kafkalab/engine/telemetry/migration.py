@@ -89,7 +89,9 @@ class MigrationDriverLevel(ByFields):
 
     state: DriverState
     epoch: int
-    """The quorum epoch. Readers use it to detect stale values, because a paused or isolated former leader does not remove its gauge."""
+    """The quorum epoch. A former leader that is paused or isolated cannot remove its gauge, so readers use the epoch to detect stale
+    values.
+    """
     is_copied: bool
     awaited: tuple[int, ...]
     """The controllers or brokers that the driver is waiting for."""

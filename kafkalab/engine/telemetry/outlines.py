@@ -52,7 +52,7 @@ class TransactionRange(NamedTuple):
 
 
 class Truncation(NamedTuple):
-    """A log tail that a follower truncated because the leader did not have it."""
+    """The offset range that a follower truncated from its log because the leader did not have those records."""
 
     first_offset: int
     end_offset: int

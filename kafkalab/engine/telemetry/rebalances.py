@@ -24,7 +24,7 @@ class MemberStep(NamedTuple):
     target: tuple[tuple[str, int], ...] | None = None  # the target assignment (KIP-848); None in classic groups
     silent_ms: int = 0  # time since the last heartbeat, if the session expired
     is_late: bool = False  # True if the member was removed for exceeding its rebalance timeout
-    application: str = ""  # empty if the coordinator has not seen the member's connection, and in older recordings
+    application: str = ""  # empty in older recordings, or if the coordinator has not seen the member's connection
     instance: str = ""
 
 

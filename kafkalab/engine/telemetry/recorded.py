@@ -1,4 +1,4 @@
-"""Events that exist only in telemetry recordings. They bypass the telemetry hub, so they are neither logged nor seen by the diagnostic
+"""Events that exist only in telemetry recordings. They bypass the telemetry hub, so they are not logged and do not reach the diagnostic
 checks.
 """
 

@@ -21,8 +21,8 @@ from weakref import WeakSet
 
 CAPTURE_MB: Final = 32
 CHUNK_OVERHEAD_BYTES: Final = 400
-"""The memory overhead of a :class:`RowChunk`, in addition to its encoded requests. It covers the tuple, its numeric fields and the ring
-buffer's index entries.
+"""The memory overhead of a :class:`RowChunk`, in addition to its encoded requests. The overhead covers the tuple, its numeric fields and
+the ring buffer's index entries.
 """
 CLIENT_SLOTS: Final = 32
 """The number of client ids that can have their own queues in the capture buffer. Additional client ids share the existing queues.
@@ -59,7 +59,7 @@ class Delivery(StrEnum):
     SENDING = "sending"
     """The response has not left the node: the link is cut or slow, or the client is not reading."""
     DELIVERED = "delivered"
-    """The whole response was written to an open connection. A broker cannot tell whether the client read it."""
+    """The whole response was written to an open connection. A broker cannot tell whether the client read the response."""
     LOST = "lost"
     UNANSWERED = "unanswered"
     NOT_EXPECTED = "not_expected"

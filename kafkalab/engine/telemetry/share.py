@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.keys import KeySpec, Lifetime
 RANGES_REPORTED_MAX: Final = 256
 """The maximum number of in-flight offset ranges reported per share-partition.
 
-The lowest ranges are reported first, because those are the ranges that hold back the start offset.
+The ranges with the lowest offsets take priority, because they prevent the start offset from advancing.
 """
 SETBACKS_REPORTED_MAX: Final = 16
 GIVEN_UP_RANGES_MAX: Final = 128

@@ -76,7 +76,7 @@ class SessionFacts(NamedTuple):
     session_id: int
     broker_id: int  # -1 if the client is not a broker
     timeout_ms: int
-    left_ms: float  # the time left until the session expires, as of this report; reset by client activity
+    left_ms: float  # the time left until the session expires, at the time of this report; client activity resets it
 
 
 class ZkSessionsKey(NamedTuple):

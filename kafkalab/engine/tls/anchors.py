@@ -38,6 +38,7 @@ def _stand_in(authority: x509.Certificate) -> x509.Certificate:
     for extension in authority.extensions:
         if not isinstance(extension.value, x509.AuthorityKeyIdentifier):
             builder = builder.add_extension(extension.value, extension.critical)
-    # OpenSSL treats a certificate as self-signed only if its signature algorithm matches the type of its public key.
+    # Sign with a throwaway key of the same type as the certificate's public key. OpenSSL treats a certificate as self-signed only if the
+    # signature algorithm matches that key type.
     signer = rsa.generate_private_key(65537, 2048) if isinstance(key, rsa.RSAPublicKey) else ec.generate_private_key(ec.SECP256R1())
     return builder.sign(signer, hashes.SHA256())

@@ -55,7 +55,7 @@ class KeyEntry:
             with suppress(UnsupportedAlgorithm, ValueError):
                 if isinstance(key := certificate.public_key(), rsa.RSAPublicKey) and key.key_size < bits_min:
                     return f"{name} has an RSA key of only {key.key_size} bits"
-                # Peers do not check the signature of a self-signed certificate.
+                # Skip self-signed certificates, because peers do not verify their signatures.
                 if certificate.issuer != certificate.subject and getattr(certificate.signature_hash_algorithm, "name", "") == hash_name:
                     return f"the certificate of {name} is signed with {hash_name.upper().replace('SHA', 'SHA-')}"
         return ""

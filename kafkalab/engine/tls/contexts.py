@@ -94,7 +94,7 @@ def _configure(context: ssl.SSLContext, settings: Mapping[str, str], entry: KeyE
                 ":".join([*(cipher["name"] for cipher in context.get_ciphers() if cipher["protocol"] != "TLSv1.3"), ALLOW_WEAK_KEYS])
             )
         _load_key(context, entry)
-    # Java trusts every certificate in a trust store, not only root CAs.
+    # Accept partial chains to match Java, which trusts every certificate in a trust store, not only root CAs.
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
 
 
@@ -138,7 +138,7 @@ def _limit_protocols(context: ssl.SSLContext, settings: Mapping[str, str]) -> No
                 "for TLSv1.3."
             )
             raise ConfigError("ssl.cipher.suites", None, why)
-        # The ssl module cannot restrict the TLS 1.3 cipher suites.
+        # Set only the pre-1.3 cipher suites, because the ssl module cannot restrict the TLS 1.3 suites.
         if older := [name for name in chosen if known[name] != "TLSv1.3"]:
             context.set_ciphers(":".join(older))
     context.minimum_version, context.maximum_version = min(versions), max(versions)

@@ -87,7 +87,7 @@ def read_trusted(settings: Mapping[str, str]) -> tuple[x509.Certificate, ...]:
 
 
 def key_warnings(settings: Mapping[str, str]) -> list[str]:
-    """Return warnings about the configured key store, which must be readable."""
+    """Return warnings about the configured key store. The store must be readable."""
     entry = read_key(settings)
     if entry is None or not entry.weakness:
         return []
@@ -95,7 +95,7 @@ def key_warnings(settings: Mapping[str, str]) -> list[str]:
 
 
 def trust_warnings(settings: Mapping[str, str]) -> list[str]:
-    """Return warnings about the configured trust store, which must be readable."""
+    """Return warnings about the configured trust store. The store must be readable."""
     return _Store.of_file(settings, _TRUSTSTORE).trust_warnings() if settings.get(f"{_TRUSTSTORE}.location") else []
 
 
@@ -288,8 +288,8 @@ class _Store:
         try:
             return pkcs12.load_pkcs12(self._data, self._password.encode() if self._password else None)
         except ValueError:
-            # Check whether the problem is the key rather than the store password. The store password must be correct if the certificates
-            # can be decrypted with it, but not with a deliberately wrong password.
+            # Check whether the problem is the key rather than the store password. If the certificates decrypt with the store password and
+            # fail to decrypt with a deliberately wrong one, the store password is correct.
             if marked_certificates(self._data, self._password or "") and marked_certificates(self._data, f"not {self._password}") is None:
                 why = (
                     "its key has a separate password or is a DSA key. Unlike Java, KafkaLab requires an RSA or EC key with the same "

@@ -40,7 +40,7 @@ def survey_controller(survey: BrokerSurvey) -> None:
                 )
     survey.node_id = survey.client.controller()
     # Kafka-compatible services without DescribeQuorum may report an arbitrary broker as the controller. Trust the controller id only in
-    # ZooKeeper mode. That mode can be recognized by the broker's support for LeaderAndIsr.
+    # ZooKeeper mode. A broker is in ZooKeeper mode if it supports LeaderAndIsr.
     if survey.node_id is not None and survey.client.version(survey.node_id, ApiKey.LEADER_AND_ISR) is not None:
         survey.levels[ZkBrokerKey(survey.node_id)] = ZkBrokerLevel(controller_id=survey.node_id)
         # A ZooKeeper-mode cluster has no KRaft quorum, so do not report the quorum data as missing.

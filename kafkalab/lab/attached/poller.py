@@ -1,6 +1,6 @@
 """Polls an external cluster and publishes the same kind of telemetry that KafkaLab's own nodes publish.
 
-Brokers are queried concurrently, and each poll waits only briefly for their responses. A hung broker does not delay the metrics of other
+Brokers are queried concurrently, and each poll waits only briefly for their responses, so a hung broker does not delay the metrics of other
 brokers.
 """
 
@@ -126,7 +126,8 @@ class Poller:
             survey_topics(topics, metadata, of_controller, self._min_isr)
         levels = topics.levels | {key: level for key, level in of_controller.items() if isinstance(key, _OF_CONTROLLERS)}
         brokers = {node_id: survey for node_id, survey in self._latest.items() if node_id is not None}
-        # Apply the stale results from failed brokers first, so that if a group has moved, its new coordinator's data takes precedence.
+        # Apply the stale results from failed brokers first. If a group has moved, the data from its new coordinator then overwrites the
+        # stale data.
         for survey in sorted(brokers.values(), key=lambda survey: not survey.failure):
             levels |= survey.levels
         at_ms = time.time() * 1000
@@ -169,8 +170,8 @@ class Poller:
         if not is_first:
             events += differences(before, changed, at_ms)
         if any(_is_replaced(before.get(key), level) for key, level in changed.items()):
-            # When a topic is deleted and recreated, telemetry readers drop all of its state. Resend every gauge, including the unchanged
-            # ones.
+            # When a topic is deleted and recreated, telemetry readers drop all of its state. Resend every gauge, including unchanged ones,
+            # so that readers can rebuild that state.
             changed |= levels
         self._hub.take_in(events, changed, 0)
 

@@ -97,7 +97,8 @@ def _reachable(told: Sequence[Named], bound_host: str, advertised_host: str | No
     if advertised_host is not None:
         has_others = not all(is_loopback(listener.host) for listener in told)
         return [listener if has_others and is_loopback(listener.host) else replace(listener, host=advertised_host) for listener in told]
-    # Keep container host names if a local address is also advertised, or if other machines can connect.
+    # Keep container host names if local clients already have another advertised address to use, or if the listeners are reachable from
+    # other machines.
     keeps_names = has_local or not is_loopback(bound_host)
     own = "" if is_wildcard(bound_host) else bound_host
     return [listener if keeps_names and not is_wildcard(listener.host) else replace(listener, host=own) for listener in told]

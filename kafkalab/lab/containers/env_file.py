@@ -67,7 +67,7 @@ def parse_variables(
         if value is None:
             value = environment[name]
         elif not statement["single"] or "${" in value:
-            # In a .env file, a dollar sign in single quotes is literal, unless the value contains an explicit ${…} reference.
+            # Single-quoted values are taken literally, unless they contain an explicit ${…} reference.
             value = expand(value, ChainMap(dict(environment), above), f"{path}, line {line_number}")
         above[name] = value
         found.append(Property(name, value, line_number))

@@ -56,7 +56,8 @@ def _line_of(entry: re.Match[str]) -> str:
     if plain is not None:
         plain = " ".join(_COMMENT.sub("", line).strip() for line in plain.split("\n")).strip()
         if name is None and re.match(rf"""{NAME}=["']""", plain):
-            # Compose would keep these quotes as part of the value, but that is never intended for a broker config.
+            # Treat NAME="value" as .env syntax. Compose would keep the quotes as part of the value, but users never intend that for a
+            # broker config.
             return plain
         if name is not None and plain in ("", "~", "null"):
             return name

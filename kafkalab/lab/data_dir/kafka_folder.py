@@ -36,10 +36,11 @@ related keys.
 
 
 def keeping_records(config: Mapping[str, str]) -> dict[str, str]:
-    """Return configs that disable retention limits for a log directory written by Apache Kafka. Limits that ``config`` sets are left alone.
+    """Return configs that disable retention limits for a log directory written by Apache Kafka. Limits that are set in ``config`` are not
+    overridden.
 
-    The original retention settings are unknown, because ``server.properties`` is not in the log directory. Falling back to Kafka's defaults
-    would delete records and offsets older than a week, just a minute after startup.
+    The original retention settings are unknown, because ``server.properties`` is not in the log directory. With Kafka's defaults, all
+    records and offsets older than a week would be deleted a minute after startup.
     """
     kept = {name: value for name, value, instead in _UNLIMITED_RETENTION if not config.keys() & set(instead)}
     return {**kept, **config}

@@ -35,7 +35,7 @@ class StoredMetadata:
     """The quorum's voters; empty if the files do not record them."""
 
     def partitions_out_of_reach(self, absent: Collection[int]) -> tuple[int, int]:
-        """Count the partitions that are unavailable without the ``absent`` brokers.
+        """Count the partitions that are unavailable while the ``absent`` brokers are down.
 
         :returns: a pair of counts. The first is for partitions that have no replica on any other broker. The second is for partitions
             whose remaining replicas cannot become leader because they may be missing records.

@@ -111,7 +111,7 @@ def _chunks(
             source = translatable("{host} through the proxy {proxy}").format(host=source, proxy=proxy.address)
         with retry_while_busy(lambda: opener.open(url, timeout=SILENCE_MAX_S), BUSY_WAIT_MAX_S, sleep) as response:
             left = jar.size_bytes
-            # A mirror can also be a file: URL.
+            # The response is not an HTTP response if the mirror is a file: URL.
             is_http = isinstance(response, http.client.HTTPResponse)
             for chunk in body_chunks(response) if is_http else [response.read(left + 1)]:
                 yield chunk

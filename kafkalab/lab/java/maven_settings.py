@@ -91,8 +91,8 @@ def maven_repository() -> MavenRepository:
 def _parse(data: bytes) -> ElementTree.Element:
     """Parse Maven's ``settings.xml``.
 
-    Unicode encodings take precedence over the encoding in the XML declaration. This is because PowerShell saves files as UTF-16 without
-    updating the declaration.
+    Unicode encodings take precedence over the encoding in the XML declaration, because PowerShell saves files as UTF-16 without updating
+    the declaration.
     """
     try:
         return ElementTree.fromstring(decode_text(data).lstrip())

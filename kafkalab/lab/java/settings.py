@@ -42,8 +42,8 @@ def worker_settings(group: str, plugins: Path, replicas: int, security: Mapping[
         "plugin.path": str(plugins),
         # Scanning for plugins that have no manifest takes several seconds, so skip the scan if the plugin directory is empty.
         "plugin.discovery": "hybrid_warn" if any(plugins.iterdir()) else "service_load",
-        # Use short intervals, so that users quickly see offsets advance and a dead worker's tasks move. Kafka's defaults for these two
-        # configs are one minute and five minutes.
+        # Use short intervals, so that offset commits and the reassignment of a dead worker's tasks become visible quickly. Kafka's defaults
+        # for these two configs are one minute and five minutes.
         "offset.flush.interval.ms": "1000",
         "scheduled.rebalance.max.delay.ms": "10000",
         **{prefix + key: value for prefix in ("", "producer.", "consumer.", "admin.") for key, value in security.items()},

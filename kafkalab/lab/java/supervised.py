@@ -129,8 +129,8 @@ class SupervisedProgram:
     def _read(self, output: IO[bytes]) -> None:
         with output:
             while raw := output.readline(LINE_BYTES_MAX):
-                # Mask passwords, because Connect logs URLs that contain them. A log line that explains a failure can end up in a saved
-                # recording.
+                # Mask passwords. Connect logs URLs that contain passwords, and a log line can end up in a saved recording if it is reported
+                # as the cause of a failure.
                 line = without_passwords(raw.decode(locale.getencoding(), errors="replace").rstrip())
                 with self._changed:
                     self._log.append(line)

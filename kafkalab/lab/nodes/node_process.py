@@ -27,9 +27,9 @@ TERMINATED_STOP_TIMEOUT_S: Final = 30.0
 TELEMETRY_INTERVAL_S: Final = 0.005
 SWITCH_INTERVAL_S: Final = 0.0005
 ENDING_CALLS: Final = frozenset({"stop", "power_loss"})
-"""The RPC calls that run in a separate thread. All other calls run sequentially.
+"""The RPC calls that run in a separate thread instead of sequentially.
 
-The listed calls are slow. Running them in separate threads also lets a simulated power loss interrupt a shutdown that is in progress.
+These calls are slow. Running them in separate threads also lets a simulated power loss interrupt a shutdown that is in progress.
 """
 
 

@@ -1,7 +1,7 @@
 """Starts, pauses, stops and kills a cluster's nodes. Nodes keep their addresses and directories across restarts.
 
-This module reports only life cycle events, such as a node being started, paused, stopped or killed, or exiting on its own. The nodes
-themselves report the effects on the cluster.
+This module reports only life cycle events, such as a node being started, paused, stopped or killed, or exiting on its own. The effects of
+these events on the cluster are reported by the nodes.
 """
 
 from __future__ import annotations
@@ -334,7 +334,7 @@ class NodeSupervisor:
         sent = runner.exit_signal if isinstance(runner, ProcessRunner) else None
         event: Event
         with self.changed:
-            # Startup failures are reported by await_started().
+            # Ignore an exit during startup, because await_started() reports startup failures.
             if node.runner is not runner or node.state not in (RunState.RUNNING, RunState.PAUSED):
                 return
             if reason is None and sent == signal.SIGTERM:
@@ -400,7 +400,7 @@ class NodeSupervisor:
             yield others, orderly_s, True
             yield active, orderly_s if not others else QUICK_STOP_TIMEOUT_S, True
         else:
-            # The quorum leader transfers leadership to a controller that is still running.
+            # Stop the quorum leader first, so that it can transfer leadership to a controller that is still running.
             yield active, QUICK_STOP_TIMEOUT_S, True
             yield others, QUICK_STOP_TIMEOUT_S, False
         yield [node for node in nodes if ZOOKEEPER in node.plan.roles], QUICK_STOP_TIMEOUT_S, False

@@ -87,7 +87,7 @@ class RuleControl:
     def add(self, rule: Rule, *, replaces: int | None = None, is_on: bool = True) -> AddedRule:
         """Append a validated fault rule, or replace an existing rule. A probabilistic rule is assigned a seed so that it is reproducible.
 
-        A replacement rule gets a new id. This ensures that requests that matched the original rule are still attributed to the original.
+        A replacement rule gets a new id, so that earlier matches remain attributed to the original rule.
         """
         if rule.probability < 1 and rule.seed is None:
             rule = replace(rule, seed=SystemRandom().randint(1, SEED_MAX))
@@ -238,6 +238,6 @@ class AddedRule:
         return f"<rule {self.id}, {self.hits} hits: {', '.join(f'{name}={value!r}' for name, value in self.state.rule.arguments.items())}>"
 
     def __reduce__(self) -> tuple[Any, ...]:
-        # Only the rule's state is sent to other processes, such as the UI process.
+        # Pickle this handle as a plain RuleState when it is sent to another process, such as the UI process.
         state = self.state
         return RuleState, (state.id, state.rule, state.is_on, state.seen, state.hits)

@@ -1,7 +1,7 @@
 """Detects CPU starvation of the process that runs the nodes.
 
 A monitoring thread sleeps briefly and measures how late it wakes up. Like the nodes, this thread needs both a CPU and the GIL, so it sees
-the same delays. These include waiting for the GIL while the thread that holds it is descheduled.
+the same delays. Those delays include time spent waiting for the GIL while the thread that holds it is descheduled.
 
 Busy nodes also delay the monitoring thread, but that does not count as starvation. The two cases can be told apart because busy nodes
 consume CPU time during the delay.
@@ -24,7 +24,7 @@ RECENT_MS: Final = 3_000.0
 LOST_MAX_MS: Final = 1_000.0
 """The nodes are considered starved of CPU if the scheduling delays within ``RECENT_MS`` add up to this value.
 
-The delays are summed because an election vote must arrive within one second, and can be delayed several times along the way.
+The delays are summed because an election vote can be delayed several times in transit, and must arrive within one second in total.
 """
 CALM_MS: Final = 10_000.0
 """CPU starvation is considered over once it has not been detected for this long.

@@ -57,8 +57,8 @@ controller ids.
 """
 LOG_DIRS_MAX: Final = 16
 OWN_LISTENER_ABOVE: Final = 10_000
-"""The port offset for a broker's additional listener for local clients. That listener uses the broker's main port plus this offset, if the
-resulting port is available.
+"""The port offset of the extra listener that a broker opens for local clients. That listener uses the broker's main port plus this offset,
+if the resulting port is available.
 """
 
 THIS_DIRECTORY: Final = "."
@@ -815,8 +815,8 @@ def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
     nodes: dict[str, dict[str, object]] = {}
     for node in cluster.nodes:
         entry: dict[str, object] = {"roles": sorted(node.roles)}
-        # Store the port of the user-configured listener in this field, as older KafkaLab versions expect. Skip the additional listener for
-        # local clients.
+        # Older KafkaLab versions expect broker_port to be the port of the user-configured listener, so skip the extra listener for local
+        # clients.
         asked_for = [listener.port for listener in node.broker_listeners if listener.name != OWN_LISTENER]
         if asked_for:
             entry["broker_port"] = asked_for[0]

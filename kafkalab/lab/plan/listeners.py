@@ -216,7 +216,8 @@ def planned(listener: Named, told: Mapping[str, Address] | None) -> Endpoint:
     """
     advertised = (listener.host, listener.port) if told is None else told.get(listener.name)
     if advertised is not None and is_wildcard(advertised[0]):
-        # Clients cannot connect to a wildcard address. Kafka rejects 0.0.0.0 here, and replaces an empty host with the machine's host name.
+        # Advertise this machine's address, because clients cannot connect to a wildcard address. Kafka instead rejects 0.0.0.0, and
+        # replaces an empty host with the machine's host name.
         advertised = network_address() or LOOPBACK, advertised[1]
     return Endpoint(listener.name, listener.host, listener.port, advertised)
 

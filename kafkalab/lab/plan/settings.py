@@ -61,7 +61,7 @@ def lab_defaults(brokers: int) -> dict[str, str]:
         "default.replication.factor": replication_factor,
         "offsets.topic.replication.factor": replication_factor,
         "transaction.state.log.replication.factor": replication_factor,
-        # Tolerate one offline broker.
+        # Set the minimum ISR low enough to tolerate one offline broker.
         "transaction.state.log.min.isr": "2" if brokers >= REPLICATION_FACTOR_MAX else "1",
         "group.initial.rebalance.delay.ms": "0",
     }
@@ -101,8 +101,8 @@ def node_settings(config: Mapping[str, str], brokers: int, *, on_zookeeper: bool
         # that their failover times can be compared.
         settings.setdefault("zookeeper.session.timeout.ms", str(session_ms))
     else:
-        # Older config files do not set this replication factor. With this fallback, share groups work on any cluster where consumer groups
-        # work.
+        # Older config files do not set this replication factor. Default to the offsets topic's value, so that share groups work on any
+        # cluster where consumer groups work.
         factor = settings.setdefault("share.coordinator.state.topic.replication.factor", settings["offsets.topic.replication.factor"])
         settings.setdefault("share.coordinator.state.topic.min.isr", "2" if int(factor) >= REPLICATION_FACTOR_MAX else "1")
     refuse_promises_of_safety(settings, names_listeners=LISTENERS in config)

@@ -60,8 +60,8 @@ class ChildProcess:
         self._lock = threading.Lock()
         """Guards the RPC calls that are awaiting a reply, and the child's exit state."""
         self._input_lock = threading.Lock()
-        """Guards writes to the child's stdin. A write can block if the child is paused. Using a separate lock lets replies be read during
-        that time.
+        """Guards writes to the child's stdin. A write can block if the child is paused. This is a separate lock so that replies can still
+        be read while a write is blocked.
         """
         self._reader: threading.Thread | None = None
 
@@ -131,7 +131,8 @@ class ChildProcess:
     def _send(self, kind: str, value: Any) -> None:
         assert self._process.stdin is not None
         frame = encode_frame(kind, value)
-        with self._input_lock, suppress(OSError, ValueError):  # If the child has exited, the reader thread will see EOF.
+        # Ignore write errors. If the child has exited, the reader thread will see EOF and handle the exit.
+        with self._input_lock, suppress(OSError, ValueError):
             self._process.stdin.write(frame)
             self._process.stdin.flush()
 

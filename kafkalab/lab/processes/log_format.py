@@ -76,7 +76,7 @@ def _stderr_handler() -> logging.Handler:
     with suppress(AttributeError, OSError, ValueError):  # An app launched from the desktop may have no stderr.
         descriptor = sys.stderr.fileno()
         mode = os.fstat(descriptor).st_mode
-        # Node.js connects the standard streams of child processes to sockets instead of pipes.
+        # Treat sockets like pipes, because Node.js uses sockets for the standard streams of its child processes.
         if stat.S_ISFIFO(mode) or stat.S_ISSOCK(mode):
             return PipeHandler(descriptor, sys.stderr.encoding)
     return logging.StreamHandler(sys.stderr)

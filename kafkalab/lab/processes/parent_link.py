@@ -149,7 +149,8 @@ class ParentLink:
             self.send_status()
 
     def _write(self, frame: bytes) -> None:
-        with self._lock, suppress(OSError):  # If the parent has exited, the reader thread will see EOF.
+        # Ignore write errors. If the parent has exited, the reader thread will see EOF and handle the exit.
+        with self._lock, suppress(OSError):
             self._output.write(frame)
             self._output.flush()
 

@@ -23,7 +23,8 @@ class ProcessTree:
     def __init__(
         self, command: Sequence[str], environment: Mapping[str, str], output: int | None = None, folder: str | None = None
     ) -> None:
-        # Only the foreground process group can read from the terminal and receive Ctrl+C and Ctrl+Z.
+        # An interactive command must stay in this process group, because only the foreground group can read from the terminal and receive
+        # Ctrl+C and Ctrl+Z.
         self._shares_terminal = (output is None or sys.platform == "win32") and _is_in_foreground()
         self._process = subprocess.Popen(
             # Resolve the executable explicitly, because Windows would not find scripts such as mvn.cmd or gradlew.bat.

@@ -58,7 +58,7 @@ if sys.platform == "win32":
 
         def handle(event: int) -> bool:
             if event in (CTRL_C_EVENT, CTRL_BREAK_EVENT):
-                return False  # These events are delivered as signals and do not terminate the process.
+                return False  # Ctrl+C and Ctrl+Break are delivered as signals and do not terminate the process.
             stop_first()
             return True
 
@@ -99,7 +99,7 @@ if sys.platform == "win32":
             default.restype = ctypes.c_ssize_t
 
             def handle(window: int, message: int, wparam: int, lparam: int) -> int:
-                # 0 means that the shutdown was cancelled.
+                # wparam is 0 if the shutdown was canceled.
                 if message == WM_ENDSESSION and wparam:
                     self._session_ends()
                     return 0

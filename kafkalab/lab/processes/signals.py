@@ -15,7 +15,7 @@ from kafkalab.compat.names import deprecated_names
 def end_signals() -> list[int]:
     """The termination signals on this platform."""
     found = [int(getattr(signal, name)) for name in ("SIGTERM", "SIGINT", "SIGBREAK") if hasattr(signal, name)]
-    # SIGHUP is sent when the terminal closes. Processes started with nohup ignore it.
+    # SIGHUP is sent when the terminal closes. Include it unless it is already being ignored, as it is under nohup.
     hang_up = getattr(signal, "SIGHUP", None)
     if hang_up is not None and signal.getsignal(hang_up) is not signal.SIG_IGN:
         found.append(int(hang_up))

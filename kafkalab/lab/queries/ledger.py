@@ -45,7 +45,7 @@ class LedgerAccess(ClientFindings):
         self.flush_telemetry()
         counts = self._ledger.statement(topic)
         # Also accept any topic that has producer or group activity. The list of known topics is not enough, because it comes from the
-        # active controller and there may not be one.
+        # active controller, and the cluster may have no active controller.
         if not (counts.producers or counts.groups or self._ledger.knows(topic)):
             raise HostError(translatable("Topic {topic} does not exist.").format(topic=repr(topic)))
         return counts

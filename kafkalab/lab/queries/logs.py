@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class LogQueries:
-    """Mixin for the cluster host. It provides the methods that read a replica's log."""
+    """Mixin for the cluster host. Provides the methods that read a replica's log."""
 
     _logs: LogAccess
 

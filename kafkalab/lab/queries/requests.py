@@ -27,8 +27,8 @@ class CaptureRefused(HostError, ValueError):
 
 
 class CapturedRequests:
-    """Mixin for the cluster host. It provides access to captured requests. The modules that read those requests are imported lazily to keep
-    startup fast.
+    """Mixin for the cluster host. It provides access to captured requests. The modules that parse captured requests are imported lazily to
+    keep startup fast.
     """
 
     _ring: RequestRing

@@ -137,8 +137,8 @@ def _argument_type(hint: Any) -> Any:
         return _json_type(hint)
     base, annotation = get_args(hint)
     if isinstance(annotation, tuple):
-        # Only list the choices in the description. Validation is left to the command, which also accepts aliases and suggests the closest
-        # match.
+        # List the choices in the description, but do not enforce them here. Validation is left to the command, which also accepts aliases
+        # and suggests the closest match.
         return Annotated[str, msgspec.Meta(description=f"One of: {', '.join(annotation)}.")]
     return hint if isinstance(annotation, msgspec.Meta) else _argument_type(base)
 
@@ -175,12 +175,12 @@ def _json_value(value: object) -> object:
     if isinstance(value, Mapping):
         return {str(key) if isinstance(key, TopicPartition) else key: _json_value(item) for key, item in value.items()}
     if isinstance(value, set | frozenset):
-        # The iteration order of a set can differ between runs.
+        # Sort the items, because the iteration order of a set can differ between runs.
         return sorted(map(_json_value, value), key=msgspec.json.encode)
     if isinstance(value, list | tuple):
         return [_json_value(item) for item in value]
     if isinstance(value, str):
-        # msgspec rejects subclasses of str, such as translatable text.
+        # Convert to a plain str, because msgspec rejects str subclasses such as translatable text.
         return str.__str__(value)
     return value
 

@@ -159,7 +159,7 @@ class RemoteClusterHost(ClusterProxy):
 
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
-        """Describes each listener's advertised addresses and which machines can connect to it."""
+        """Each listener's advertised addresses, and which machines can connect to that listener."""
         return self._known().reach
 
     @property

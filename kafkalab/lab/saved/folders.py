@@ -77,7 +77,7 @@ def size_of(folder: Path, cluster: ClusterPlan) -> int:
     for node in cluster.nodes:
         for directory, _, names in os.walk(folder / node.directory_name):
             for name in names:
-                with suppress(OSError):  # Retention may have just deleted the file.
+                with suppress(OSError):  # Skip the file if retention has just deleted it.
                     total += Path(directory, name).stat().st_size if name.endswith(".log") else 0
     return total
 

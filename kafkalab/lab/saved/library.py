@@ -114,7 +114,7 @@ class Library:
                 problems.append(_NOT_AN_ENTRY.format(path=path, reason=e))
         if DEFAULT_KEY not in found:
             options = ClusterOptions(port=DEFAULT_PORT, data_dir=self.default_folder)
-            with suppress(HostError):  # The error is reported when the cluster starts.
+            with suppress(HostError):  # Ignore the error here. It is reported when the cluster starts.
                 options = fitted(options, self.default_folder)
             found[DEFAULT_KEY] = SavedCluster(key=DEFAULT_KEY, name=DEFAULT_NAME, options=options)
         return sorted(found.values(), key=lambda entry: (entry.key != DEFAULT_KEY, entry.name.casefold())), problems
@@ -133,7 +133,7 @@ class Library:
         if (known := self._in_folder(folder)) is None:
             known = self._unsaved(_project_name(options) if options.compose_file else folder.resolve().name, str(folder))
             if options.compose_file and folder.parent == self._folders:
-                known = replace(known, key=folder.name)  # Marks the directory as chosen by KafkaLab: see has_made().
+                known = replace(known, key=folder.name)  # This key tells has_made() that KafkaLab chose the directory.
         return replace(known, options=replace(options, data_dir=folder))
 
     def of_folder(self, folder: Path) -> SavedCluster:
@@ -223,7 +223,7 @@ class Library:
             except OSError as e:
                 problems.append(f"{e.filename}: {e.strerror}")
         for folder in (self._directory, self._folders):
-            with suppress(OSError):  # The directory contains other files or does not exist.
+            with suppress(OSError):  # Removal fails if the directory contains other files or does not exist.
                 folder.rmdir()
         return problems
 
@@ -231,8 +231,8 @@ class Library:
         """Record when a cluster was opened and which options were used.
 
         The saved options are left unchanged if they came from a preset or if the user has edited them in the file. The Kafka version option
-        is saved only for clusters that come from a Compose file. For other clusters, saving it would keep restricting clients in later
-        runs.
+        is saved only for clusters that come from a Compose file. For other clusters, a saved version would continue to restrict the API
+        versions available to clients in later runs.
         """
         stored = next((candidate for candidate in self.entries() if candidate.key == entry.key), None)
         if entry.options is not None and not entry.options.compose_file:

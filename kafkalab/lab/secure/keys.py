@@ -86,7 +86,7 @@ def _stored(path: Path) -> KeyEntry | None:
 
 
 def _keep_foreign(path: Path, entry: KeyEntry | None) -> None:
-    """Back up a key file by renaming it before a new key is written. The file may be the only copy of the user's key.
+    """Rename an existing key file before a new key is written, because the file may be the only copy of the user's key.
 
     Keys issued by KafkaLab are not backed up.
     """

@@ -49,7 +49,7 @@ _NOT_INHERITED: Final = (
     "ssl.truststore.password",
     "ssl.cipher.suites",
 )
-"""The SSL configs that belong to the user's own keys. Listeners that use generated keys must not inherit these configs."""
+"""The SSL configs that apply only to user-supplied keys. Listeners that use generated keys must not inherit these configs."""
 
 
 class SecuritySetup:
@@ -154,7 +154,8 @@ class SecuritySetup:
 def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str, str], controllers: int) -> None:
     """Check for an authorizer combined with a plaintext controller listener. This combination is common in single-node configs.
 
-    On a plaintext listener, nodes connect as the anonymous user. Before the first election, the authorizer allows only super users.
+    On a plaintext listener, nodes connect as the anonymous user. Until a controller has been elected, the authorizer allows requests only
+    from super users.
 
     :raises HostError: if this would prevent the controllers from electing a leader.
     """

@@ -1,4 +1,4 @@
-"""The cluster values ("quantities") that can be used in lesson conditions and lesson text, grouped by subject. See
+"""The cluster values ("quantities") that lesson conditions and lesson text can read, with one module per subject. See
 resources/manual/writing-lessons.md for the full list.
 """
 

@@ -17,7 +17,7 @@ def replica_count(facts: Facts, partition: TopicPartition) -> Value:
 
 @quantity("last-stable", "PARTITION")
 def last_stable(facts: Facts, partition: TopicPartition) -> Value:
-    """The last stable offset, which is as far as ``read_committed`` consumers can read."""
+    """The last stable offset, up to which ``read_committed`` consumers can read."""
     found = partition_of(facts, partition)
     level = None if found is None else facts.view.get(ReplicaKey(found.leader, *partition))
     return level.last_stable_offset if level is not None else None

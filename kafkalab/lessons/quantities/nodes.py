@@ -53,7 +53,7 @@ def running_nodes(facts: Facts) -> Value:
 
 @quantity("down-node")
 def down_node(facts: Facts) -> Value:
-    """The first node that was stopped or killed, or has crashed."""
+    """The first node that is stopped, killed or crashed."""
     return min((node.node_id for node in facts.snapshot.nodes if node.state in ("stopped", "killed", "crashed")), default=None)
 
 

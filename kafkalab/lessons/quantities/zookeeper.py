@@ -51,8 +51,8 @@ def znode_owner(facts: Facts, path: str) -> Value:
 def migration(facts: Facts) -> Value:
     """The migration phases completed so far, named as in the ``migrate-to-kraft`` command.
 
-    Returns "busy" while a migration command is running. During that time, a node can be reported in its new mode before it has actually
-    restarted.
+    Returns "busy" while a migration command is running. The phase is unreliable during that time, because a node can be reported in its new
+    mode before it has actually restarted.
     """
     level = facts.view.get(MigrationKey())
     if level is None:

@@ -149,7 +149,7 @@ def _plain(lines: Iterator[str]) -> Iterator[Entry]:
 
 def _json_lines(lines: Iterator[str]) -> Iterator[Entry]:
     for number, line in enumerate(lines, 1):
-        # Concatenated files have a byte order mark at the start of each part.
+        # Strip byte order marks from every line, because a concatenated file has one at the start of each part.
         if text := line.lstrip("\ufeff").strip():
             try:
                 data = read_json(text)

@@ -121,7 +121,8 @@ def _put(row: Row, part: str, content: bytes | None, chosen: Format | None) -> R
         row[part], row[f"{part}_encoding"] = base64.b64encode(content).decode(), "base64"
     if chosen is not None and (text is None or chosen.choice.kind not in (FormatKind.AUTO, FormatKind.TEXT, FormatKind.JSON)):
         decoded = decode_or_guess(chosen, content)
-        # The format is reported as hex when the decoded text cannot be re-encoded, as with schemaless Protobuf.
+        # Detect data that can be decoded but not re-encoded, such as schemaless Protobuf. The decoder reports the format of such data as
+        # hex.
         is_read_only = decoded.choice.kind is FormatKind.HEX and not isinstance(decoded.data, str) and not decoded.problem
         if is_read_only or decoded.choice.kind not in (FormatKind.HEX, FormatKind.TEXT, FormatKind.JSON):
             try:

@@ -145,11 +145,11 @@ def timestamp_in(fields: Mapping[str, Any]) -> int | None:
         elif text.endswith("Z"):
             if (found_ms := (datetime.fromisoformat(text) - _START) // timedelta(milliseconds=1)) >= 0:
                 return found_ms
-        # parse_time returns 0 for any time before 1970.
+        # parse_time returns 0 for any time before 1970, so accept a result of 0 only if the text contains the year 1970.
         elif _DATED.search(text) and ((found_ms := parse_time(text, 0)) or "1970" in text):
             return found_ms
     except ValueError:
-        pass  # parse_time's error message suggests relative times, which make no sense in a file.
+        pass  # Use the error message below. The message from parse_time suggests relative times, which are meaningless in a file.
     message = translatable(
         "“{text}” is not a timestamp. Use epoch milliseconds or a time such as 2026-03-01T13:50:07Z, or import without timestamps."
     )

@@ -274,7 +274,7 @@ class RecordFile:
 
         wanted: list[str] = []
         others = self._cells.literals_in(row)
-        # Schema validation reports only the first mismatched field.
+        # Validate repeatedly, because schema validation reports only the first mismatched field.
         while reason := complaint(wanted):
             named = [column for column in others if f"$.{column} " in reason]
             if not named or len(wanted) == _TEXT_COLUMNS_TRIED_MAX:

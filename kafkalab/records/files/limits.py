@@ -88,7 +88,8 @@ class Limits:
 
     def _check_size(self, record: NewRecord, limit: int) -> bool:
         content_bytes = len(record.key or b"") + len(record.value or b"") + size_of_headers(record.headers)
-        # Compression can slightly increase the size of random data, but never doubles it.
+        # Skip the exact size check for records below half the limit. Compression can slightly increase the size of random data, but never
+        # doubles it.
         if 2 * (HEADER_BYTES + content_bytes + _FRAMING_BYTES_MAX * (1 + len(record.headers))) <= limit:
             return False
         alone = [Record(0, 0, record.key, record.value, record.headers)]

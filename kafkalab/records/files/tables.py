@@ -172,7 +172,8 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
             table.delimiter = delimiter
             return
         widths = Counter(len(row.cells) for row in sample)
-        # A comma in a single line is not enough evidence that the file is a table.
+        # Score the delimiter by the number of rows that it splits into the same number of cells. A comma in a single line is not enough
+        # evidence of a table.
         scores[delimiter] = max(((count, width) for width, count in widths.items() if width > 1), default=(0, 0))
         if sample and len(sample[0].cells) == 1 and 2 * widths[1] > len(sample):
             scores[delimiter] = (0, 0)

@@ -223,7 +223,7 @@ class _Integer(_Scalar):
 
 
 class _Floating(_Scalar):
-    """A float or double. Input is rounded to the nearest representable value, as expected for these types."""
+    """A float or double. Input is rounded to the nearest representable value."""
 
     def __init__(self, name: str, schema: dict[str, Any]) -> None:
         super().__init__(name, schema)

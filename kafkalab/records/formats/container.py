@@ -86,7 +86,7 @@ def _schema(source: str) -> AvroSchema | str:
 
 
 def _unpacked(cursor: _Cursor) -> tuple[str, int, bytes]:
-    """Unpack a container into its schema text, record count and record bytes."""
+    """Parse a container, and return its schema text, record count and record bytes."""
     header: dict[bytes, bytes] = {}
     entries = 0
     while count := cursor.number():

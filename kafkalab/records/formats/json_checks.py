@@ -85,7 +85,7 @@ def explained(violation: ValidationError) -> str:
 
 @cache
 def _validator(draft: Draft) -> Any:
-    """Create a validator that has no schema yet. It gets an empty reference registry, because the library's default registry would download
+    """Create a validator that has no schema yet. Use an empty reference registry, because the library's default registry would download
     referenced schemas.
     """
     keywords = {keyword for draft_class in DRAFTS.values() for keyword in draft_class.VALIDATORS}
@@ -128,7 +128,7 @@ def _multiple_of(validator: Any, divisor: Any, data: Any, schema: Any) -> Errors
         return
     (digits, exponent), (divisor_digits, divisor_exponent) = _digits_and_exponent(data), _digits_and_exponent(divisor)
     shift = exponent - divisor_exponent
-    # Never compute the full power of ten, because 1e999999999 would exhaust memory.
+    # Avoid computing the full power of ten, because a number such as 1e999999999 would exhaust memory.
     if shift >= 0:
         rest = digits * pow(10, shift, divisor_digits) % divisor_digits
     else:

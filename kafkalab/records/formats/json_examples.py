@@ -187,8 +187,8 @@ class _Finder:
         if len(within) <= self._optional_depth:
             yield with_names(known) | least
         yield least
-        # If the objects above were rejected, the cause is a constraint across fields. For example, a oneOf may need an extra field or a
-        # different value. Try varying one field at a time.
+        # If the objects yielded above failed validation, the cause is a constraint that involves several fields. For example, a oneOf may
+        # need an extra field or a different value. Try varying one field at a time.
         for name in known:
             yield from (least | with_names([name]) | {name: value} for value in options(name, 3))
 

@@ -22,7 +22,7 @@ from kafkalab.records.formats.schema import Reading, Schema, brief, file_text, i
 
 CHECK_S: Final = 0.5
 CHECK_AFTER_TIMEOUT_S: Final = 0.05
-"""After one validation has timed out, this shorter timeout is used when reading records. The remaining records in the list could all be
+"""The shorter timeout that is used for reading records once a validation has timed out. It limits the delay if the remaining records are
 just as slow to validate.
 """
 WRITING_S_PER_CHARACTER: Final = 50e-6

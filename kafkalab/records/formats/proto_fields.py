@@ -79,7 +79,7 @@ class _Reader:
         else:
             if group:
                 raise MalformedMessage
-        # The last field ends exactly at the end of the data, which is unlikely for random bytes.
+        # Raise the score, because the last field ends exactly at the end of the data. That is unlikely for random bytes.
         evidence += 7 if last[1] == LENGTH else 2
         return {name: values[0] if len(values) == 1 else values for name, values in found.items()}, evidence
 
@@ -108,7 +108,7 @@ def _evidence_of_tag(last: tuple[int, int], number: int, wire_type: int) -> floa
     step = number - last[0]
     if step < 0 or (step == 0 and wire_type != last[1]) or wire_type == GROUP_START:
         return -8
-    # A repeated tag usually means strings or messages, because repeated numbers are normally packed.
+    # Protobuf normally packs repeated numbers into one field, so a repeated tag is good evidence only for strings and messages.
     if step == 0:
         return 5 if wire_type == LENGTH else -0.5
     return 5.5 if step == 1 else 3.5 if step <= 4 else 1 if number < 200 else -4

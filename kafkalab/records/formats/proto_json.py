@@ -183,7 +183,7 @@ class JsonConverter:
             case Field.CPPTYPE_STRING if field.type == Field.TYPE_BYTES:
                 return base64.b64encode(value).decode()
             case Field.CPPTYPE_STRING if isinstance(value, bytes):
-                raise DecodeError  # proto2 allows strings that are not valid UTF-8.
+                raise DecodeError  # The value is not valid UTF-8, which proto2 allows in a string field.
             case Field.CPPTYPE_ENUM:
                 known = field.enum_type.values_by_number.get(value)
                 return value if known is None else None if field.enum_type.full_name == _NULL else known.name

@@ -143,7 +143,7 @@ class ProtobufSchema(Schema):
 def from_file(path: Path) -> Schema:
     """Load a schema file. Imports are resolved against its directory and the parent directories."""
     if described := _descriptor_set(file_bytes(path)):
-        # protoc lists a file after its imports.
+        # protoc lists each file after its imports, so reverse the order to put the main file first.
         roots = [file for name, file in reversed(described.items()) if not _GOOGLE_FILE.fullmatch(name)]
         return ProtobufSchema(_pool_of_descriptors(described), roots)
     files = _compiled_file(path)

@@ -99,7 +99,7 @@ def _after_position(frame: Frame, payload: bytes) -> bytes:
     if frame.framing is Framing.GLUE:
         return payload[1:]
     if payload[1:2] == b"\n" and payload[0] == 2 + sum(payload[2:3]):
-        return payload[1 + payload[0] :]  # Apicurio writes the message name here instead.
+        return payload[1 + payload[0] :]  # Apicurio writes the message name in place of the message indexes.
     return payload[1 + payload[0] // 2 :] if payload and frame.framing is Framing.CONFLUENT else payload
 
 

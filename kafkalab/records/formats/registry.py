@@ -31,7 +31,7 @@ request to time out.
 """
 MISSES_MAX: Final = 50
 """The maximum number of lookups for unknown schema ids within RETRY_AFTER_S. Any binary value that starts with a zero byte appears to have
-a schema id, so such data could cause endless lookups.
+a schema id, so such data could otherwise cause an unlimited number of lookups.
 """
 REFERENCES_MAX: Final = 500
 REFERENCES_TIMEOUT_S: Final = 60.0

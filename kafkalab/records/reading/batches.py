@@ -32,8 +32,8 @@ from kafkalab.records.search.sieves import NOWHERE, Finder, Sieve
 _OUTLINE: Final = struct.Struct(">qi9xhi8xqq6xi")
 """Base offset, length, attributes, last offset delta, largest timestamp, producer id and record count of a batch."""
 GROUP_BYTES: Final = 512 << 10
-"""The target size, before decompression, of a group of batches that are searched together. Grouping saves time, because the fixed cost of
-one search equals the cost of scanning about a hundred small records.
+"""The target size, before decompression, of a group of batches that are searched together. Grouping saves time, because starting a search
+costs as much as scanning about a hundred small records.
 """
 GROUP_PAYLOAD_BYTES_MAX: Final = 16 << 20
 """The maximum decompressed size of a group of batches that are searched together. Above this size, the batches are searched one
@@ -58,7 +58,7 @@ _Selected = tuple[Batch, bytes, list[int]]
 
 
 class _LargeGroup(Exception):
-    """A group of batches decompresses to more than GROUP_PAYLOAD_BYTES_MAX."""
+    """Raised when a group of batches decompresses to more than GROUP_PAYLOAD_BYTES_MAX."""
 
 
 class Chunk:

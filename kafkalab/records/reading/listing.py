@@ -31,8 +31,8 @@ REPORT_INTERVAL_S: Final = 0.05
 TAIL_INTERVAL_S: Final = 0.25
 TAIL_ROWS_MAX: Final = 500
 TAIL_WORK_MAX_S: Final = 0.5
-"""The time limit for one poll for new records in live mode. A poll reads the newest records until it reaches this limit or TAIL_ROWS_MAX.
-Any remaining records are counted as skipped.
+"""The time limit for one poll for new records in live mode. A poll reads the newest records until this time has passed or TAIL_ROWS_MAX
+rows have been read. Any remaining records are counted as skipped.
 """
 
 

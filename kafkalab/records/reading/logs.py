@@ -183,7 +183,7 @@ class FetchedLogs:
                 raise
 
         try:
-            # Wait for a dead broker only once, rather than once per partition.
+            # After one timeout, stop retrying. Otherwise, a dead broker would cause a full timeout for each of its partitions.
             return self._client.retry(watched, timeout_s=0 if self._has_timed_out else None)
         except TimedOut:
             self._has_timed_out = True

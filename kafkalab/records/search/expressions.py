@@ -44,7 +44,7 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
         expression = jmespath.compile(re.sub(rf"{_QUOTED_PARTS}|`([^`]*)`", functions.in_place_of_literal, quoted))
         expression.search({}, options)
     except (JMESPathTypeError, TypeError, ArithmeticError):
-        pass  # The trial run only looks for unknown functions. Type errors depend on the record.
+        pass  # The test evaluation above only checks for unknown functions. Ignore type errors, because they depend on the record.
     except RecursionError:
         raise FilterError(translatable("The filter is nested too deeply.")) from None
     except ValueError as error:

@@ -151,7 +151,7 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
     if _is_whole(field):
         sieve = sieves.any_text(needles | binary | ({piece} - {b""}))
     else:
-        # Ignore digits, which may belong to a number that is stored in a different notation or in binary.
+        # Leave numbers out of the raw byte scan, because the record may store them in a different notation or in binary.
         sieve = _word_sieve(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
     made = _on_contents(field, fits, fields)
     screen = None if made.screen is None else screens.of_text(field or "value", text.encode(errors="replace"), made.screen)

@@ -70,7 +70,8 @@ def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
         return UNKNOWN if first <= limit <= last else HOLDS if holds(first, limit) else FAILS
 
     def by_timestamps(columns: Columns) -> Verdict:
-        # A batch header stores the maximum timestamp but not the minimum. Some old producers leave the maximum at -1.
+        # Use the batch headers if all timestamps are below the limit. A header stores only the maximum timestamp, and some old producers
+        # leave it at -1.
         if all(0 <= header.max_timestamp < limit for header, _ in columns.batches):
             return HOLDS if holds(0, limit) else FAILS
         return _decided(map(holds, columns.timestamps(), repeat(limit)))
@@ -111,7 +112,7 @@ def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
 def of_null(side: str) -> Screen:
     def screen(columns: Columns) -> Verdict:
         contents = columns.contents(side)
-        # Whether the text "null" counts as a null value depends on the format.
+        # Leave records that contain the text "null" undecided, because the format determines whether that text is a null value.
         return _mask([content is None for content in contents]), _mask(
             [content is not None and content.strip() != b"null" for content in contents]
         )

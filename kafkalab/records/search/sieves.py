@@ -143,8 +143,8 @@ def either(sieves: Sequence[Sieve]) -> Sieve:
 
 
 def rarest(sieves: Sequence[Sieve]) -> Sieve:
-    """Combine raw byte scans with AND. A matching record passes every scan, so running one scan is enough. The scan whose first hit is
-    furthest into the data is chosen, because it is probably the most selective.
+    """Combine raw byte scans with AND. A matching record passes every scan, so running one scan is enough. Choose the scan whose first
+    match occurs latest in the data, because that scan is probably the most selective.
     """
     if len(sieves) == 1:
         return sieves[0]

@@ -158,5 +158,5 @@ def _comparison(field: str, operator: str, literal: Token) -> Comparison:
         try:
             return Comparison(field, operator, json.loads(literal))
         except ValueError:
-            pass  # A backslash that does not start a valid escape is literal, as in a Windows path.
+            pass  # Treat a backslash that does not start a valid escape sequence as a literal character, as in a Windows path.
     return Comparison(field, operator, literal[1:-1])

@@ -1,7 +1,7 @@
 """Checks Avro compatibility with Apache Avro's library, and locates the fields that cause a failure.
 
-The library decides whether two types are compatible. It reports positions instead of names and stops at unions, so this module follows
-the incompatible pairs down to the field that is responsible.
+The library decides whether two types are compatible. However, its errors give positions instead of field names, and do not look inside
+unions. This module therefore descends into each pair of incompatible types to find the field that causes the failure.
 """
 
 from __future__ import annotations

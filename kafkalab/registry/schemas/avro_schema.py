@@ -35,7 +35,7 @@ class AvroSchema(ParsedSchema):
         referenced = definitions.keys() - definitions_in(document).keys()
         self.canonical = _Writer(definitions, referenced).text(document)
         self.normalized = _Writer(definitions, referenced, sorts=True).text(document)
-        # Expanding a forward reference can increase the nesting beyond the limit.
+        # Check the nesting depth again, because expanding a forward reference can increase it beyond the limit.
         read_document(self.canonical)
         flat = _Writer(definitions, definitions, qualifies=True)
         root = flat.type_of(document, "")

@@ -43,7 +43,9 @@ class _Checker:
         self._step = comparison.step
         self._known: dict[tuple[Node, tuple[Node, ...]], list[_Problem]] = {}
         self._next_branch: dict[int, int] = {}
-        """The branch to try first in each union, keyed by ``id()``. The branches usually keep their order between versions."""
+        """The branch to try first in each union, keyed by ``id()``. This speeds up the search, because branches are usually in the same
+        order in both schema versions.
+        """
 
     def problems(self, reader: Node, writer: Node, path: str = "") -> list[_Problem]:
         return self._problems(reader, self._constraints([writer]), path)
@@ -167,7 +169,7 @@ class _Checker:
             try:
                 parts += [node] if matches(pattern, name, _PATTERN_TIMEOUT_S) else []
             except FormatError:
-                continue  # Dialects of regular expressions differ, so a pattern that does not compile here is not an error.
+                continue  # Regular expression dialects differ, so ignore a pattern that cannot be compiled here.
             except (TimeoutError, ModuleNotFoundError):
                 raise TooComplex from None
         return Node(parts=parts) if parts else keywords.get("additionalProperties", ANYTHING)
@@ -192,7 +194,9 @@ class _Checker:
 
 
 def _merged(nodes: tuple[Node, ...]) -> Node:
-    """Combine constraints into one node. Where a keyword is repeated, the result may accept more values than the nodes do together."""
+    """Combine constraints into one node. If several nodes use the same keyword, the merged node may be less strict than the original
+    constraints.
+    """
     if len(nodes) <= 1 and not any(node.parts for node in nodes):
         return nodes[0] if nodes else ANYTHING
     keywords = {keyword: value for node in nodes for keyword, value in node.keywords.items()}
@@ -206,7 +210,7 @@ def _merged(nodes: tuple[Node, ...]) -> Node:
 
 
 def _cases(writer: Node) -> list[Node]:
-    """Split a schema by enum value or by type, because a different branch of a union may accept each case."""
+    """Split a schema by enum value or by type, because each case may be accepted by a different branch of a union."""
     if "enum" in writer.keywords:
         return [Node(writer.keywords | {"enum": [value], "type": writer.types & {type_of(value)}}) for value in writer.keywords["enum"]]
     return [Node(writer.keywords | {"type": frozenset([kind])}) for kind in sorted(writer.types)]

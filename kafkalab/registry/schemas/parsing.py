@@ -41,7 +41,7 @@ def parse_schema(schema_type: str, text: str, references: Mapping[str, str] | No
         raise InvalidSchema(str(error)) from None
     except RecursionError:
         raise nested_too_deeply() from None
-    # The stored text is parsed again later, so it must pass the same checks.
+    # Check the canonical text too, because it is stored and will be parsed again later.
     _check_text(schema.canonical)
     return schema
 

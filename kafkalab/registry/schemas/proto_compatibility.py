@@ -42,7 +42,7 @@ class _Checker:
         self._read, self._written = _messages(reader), _messages(writer)
         self._package = writer[-1].package
         self._report = comparison.report
-        # A file without messages is a wrapper for the schemas that it imports.
+        # If the file has no messages, treat it as a wrapper and compare the schemas that it imports.
         own = _messages(writer[-1:]) or (self._written if writer[-1].public_dependency else {})
         self._waiting = [name for name, message in own.items() if not message.options.map_entry]
         """The messages to compare. An imported message is added when a field uses it."""
@@ -103,7 +103,7 @@ class _Checker:
                 self._report(f"{path}.{before[number]}", "ONEOF_FIELD_REMOVED", text, name=name)
             moved = [number for number in fields if number in written_in and number not in before]
             origins = {written_in[number] for number in moved}
-            # Fields that all come from one oneof were already mutually exclusive.
+            # Moving fields to a new oneof is safe if they all come from the same oneof, because they were already mutually exclusive.
             if before or (len(moved) > 1 and (len(origins) > 1 or None in origins)):
                 kind = "FIELD_MOVED_TO_EXISTING_ONEOF" if before else "MULTIPLE_FIELDS_MOVED_TO_ONEOF"
                 text = translatable(

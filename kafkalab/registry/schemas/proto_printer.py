@@ -109,7 +109,7 @@ class _Printer:
         declared = deque(name for name in nested if name not in inline)
         lines: list[str] = []
         for heading, options, fields in self._field_blocks(message, sorts=self._sorts and not groups):
-            # A group declares a message, so the messages that precede it must be printed first.
+            # A group also declares a nested message. To preserve the message order, print the preceding messages first.
             first_group = min((positions[field.type_name] for field in fields if field.type_name in groups), default=0)
             while declared and positions[declared[0]] < first_group:
                 lines += self._message(nested[declared.popleft()], scope)
@@ -235,8 +235,8 @@ def _option_value(field: Any, value: Any) -> str:
 def _map_entries(message: DescriptorProto, nested: dict[str, DescriptorProto]) -> set[str]:
     """Return the names of the nested messages that can be printed as ``map<>`` fields.
 
-    A ``map<>`` field has no position among the messages of a source file. If an entry precedes an ordinary message, it is therefore printed
-    as a message with the ``map_entry`` option, which is how schema registries represent it.
+    The ``map<>`` syntax cannot preserve the position of a map entry type among the nested messages. An entry type that precedes an ordinary
+    message is therefore printed as a message with the ``map_entry`` option, as schema registries do.
     """
     fields = {field.type_name: field for field in message.field if field.label == Field.LABEL_REPEATED}
     entries = set()

@@ -59,7 +59,7 @@ class ProtobufSchema(ParsedSchema):
             self.canonical = print_file(root, self.files, self.pool)
             self.normalized = print_file(root, self.files, self.pool, sorts=True)
         else:
-            # Printing the descriptor would lose the options and services that protoc could not compile.
+            # Keep the original text. Printing the descriptor would lose the options and services that protoc could not compile.
             self.canonical = self.normalized = text
 
     def formatted(self, format_name: str) -> str:

@@ -354,7 +354,7 @@ class _Checker:
                 send = self._sends.get((tp, values[offset]))
                 if send is None or not send.is_idempotent:
                     continue
-                # This record is a retry, and the original has been deleted from the log. If a replica's log starts after the original, the
+                # Skip a retried record whose original has been deleted from the log. If a replica's log starts after the original, the
                 # replica has no state for the producer and cannot detect the duplicate.
                 if min(self._offsets[tp][send.value]) < min(offset, self._history.starts.get(tp, 0)):
                     continue
@@ -417,7 +417,8 @@ class _Checker:
         owners: dict[tuple[str, TopicPartition], list[Ownership]] = {}
         for current in sorted(self._history.ownerships, key=lambda ownership: ownership.from_ms):
             if current.until_ms == current.from_ms:
-                # The partition may have been revoked while the response was in flight.
+                # Skip an ownership that no heartbeat confirmed. The partition may have been revoked while the assignment response was in
+                # flight.
                 continue
             others = owners.setdefault((current.group, current.tp), [])
             for other in others:

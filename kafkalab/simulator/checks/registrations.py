@@ -200,8 +200,8 @@ class RegistrationInvariants:
         """Permit data loss if the last remaining ISR member becomes leader after a power loss. Without eligible leader replicas (ELR),
         Kafka elects that member even if it has lost power since joining the ISR.
 
-        A new controller may remove the other ISR members in the same change as the election. The leader then counts as the last member only
-        if those brokers' registrations have ended.
+        A new controller may remove the other ISR members in the same change as the election. In that case, the leader counts as the last
+        member only if the other brokers have since died or re-registered.
         """
         stayed = {broker.broker_id for broker in image.alive_brokers() if (broker.broker_id, broker.broker_epoch) in self._members[key]}
         if stayed <= {now.leader} and self._has_lost_power(key, now.leader):

@@ -170,7 +170,7 @@ class ReplicaInvariants:
             self._fail("high watermark moved back", f"{name}: from {last.high_watermark} to {high_watermark}")
         committed = self.committed.get(key)
         if committed is None:
-            # The segments of internal topics are so large that none is compacted during a run.
+            # Treat internal topics as uncompacted. Their segments are so large that no compaction happens during a run.
             is_compacted = log.config.compacted and not partition.topic_partition[0].startswith("__")
             committed = CommittedLog(log.log_start_offset)
             if is_compacted:
@@ -204,8 +204,8 @@ class ReplicaInvariants:
                 # A single metadata update first changed the ISR, which advanced the high watermark, and then changed the leader. Account
                 # for the records that were committed between these two changes.
                 self._committed_more(sim, partition, key, committed, name, last.epoch)
-            # In ZooKeeper mode, a follower can be ahead after a permitted data loss. It keeps its old high watermark if the new leader
-            # still has the records below that offset.
+            # In ZooKeeper mode, a follower's high watermark can exceed the leader's after a permitted data loss. The follower keeps its old
+            # high watermark if the new leader still has the records below that offset.
             is_kept = self.has_used_zookeeper and key in self._forgiven and last.high_watermark in (-1, high_watermark)
             if high_watermark > committed.end_offset and not self._unclean and not is_kept:
                 self._fail(

@@ -47,7 +47,8 @@ class SilenceWatch:
             if sim.is_running:
                 self._silent.pop(broker_id, None)
             elif since is None or since[0] != sim.lives or broker is None or broker.fenced:
-                # Heartbeats sent before the broker died may still be in flight and could unfence it again.
+                # Reset the timer even if the broker is already fenced. Heartbeats that it sent before it died may still be in flight and
+                # could unfence it again.
                 self._silent[broker_id] = (sim.lives, now_ms)
             elif now_ms - max(since[1], self._controller_since_ms) > self._limit_ms:
                 if active is not None:

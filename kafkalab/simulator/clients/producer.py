@@ -217,11 +217,12 @@ class SimProducer(SimClient):
                 # An earlier batch failed and must be retried first.
                 lane.failed.append(batch)
             elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and batch.may_be_there:
-                # A restarted broker remembers only each producer's last batch, and this may be a retry of an older batch.
+                # The outcome is unknown. A restarted broker remembers only each producer's last batch, so it cannot recognize a retry of an
+                # older batch that it has already written.
                 self._settle(batch, Outcome.UNKNOWN)
             elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and (lane.epoch, batch.base_sequence) < (lane.first_taken or (-1, -1)):
-                # This batch was rejected because there were too few in-sync replicas. The broker then accepted a later batch as this
-                # producer's first batch, so a retry can no longer succeed.
+                # An earlier attempt to send this batch was rejected because there were too few in-sync replicas. The broker then accepted a
+                # later batch as this producer's first batch, so a retry can no longer succeed.
                 self._settle(batch, Outcome.FAILED)
             else:
                 self.unexpected.append(f"{error.name} for {batch.sends[0].value!r} of {lane.tp[0]}-{lane.tp[1]}")
@@ -259,7 +260,7 @@ class SimProducer(SimClient):
             self.later(0.0, again)
         else:
             self.refresh(learned)
-            # Check the deadline even if there is no response.
+            # Set a timer, so that the delivery timeout is enforced even if no response arrives.
             left_ms = lane.queue[0].due_ms - self.clock.now_ms() + 1.0 if lane.queue else BACKOFF_MS
             self.later(max(1.0, left_ms), lambda: self._overdue(lane))
 

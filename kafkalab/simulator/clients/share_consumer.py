@@ -163,7 +163,7 @@ class SimShareConsumer(SimEpochMember):
                 # delivered.
                 if (error := Errors(row.error_code or refusal)) not in _EXPECTED and not (error == refusal == Errors.INVALID_REQUEST):
                     self.unexpected.append(f"{error.name} for {tp} in {self.group}")
-                    # Errors return immediately, so without a backoff virtual time would barely advance.
+                    # Back off after an error. Error responses arrive immediately, so virtual time would otherwise barely advance.
                     pause_ms = BACKOFF_MS
                 if error in RETRIABLE:
                     self.forget_leader(tp)

@@ -210,7 +210,7 @@ class SimTransactor(SimClient):
         self._ask_coordinator(ApiKey.INIT_PRODUCER_ID, body, answered)
 
     def _initialized(self) -> None:
-        """Called after initialization, when all transactions from earlier incarnations of the producer have ended."""
+        """Called after initialization. At this point, all transactions from before the producer restarted have ended."""
         self._pause()
 
     def _pause(self) -> None:

@@ -122,7 +122,7 @@ class Newcomer:
         elif self._stage is _Stage.STOPPING:
             if not world.nodes[NEWCOMER_ID].is_alive:
                 if self._replicas():
-                    # A new topic was assigned to the broker in the meantime.
+                    # A replica of a new topic was assigned to the broker while it was stopping.
                     self._stage = _Stage.LEAVING
                     world.restart(NEWCOMER_ID)
                 else:
@@ -153,7 +153,7 @@ class Newcomer:
 
     def _unregister(self) -> None:
         if self._world.ensemble_ids:
-            # In ZooKeeper mode, a broker is unregistered when its session ends.
+            # In ZooKeeper mode, no request is needed, because a broker is unregistered when its session ends.
             self._repeat(self._clear_up)
             return
 

@@ -1,8 +1,8 @@
 """Additional faults for ``--wide`` runs. Some are timed to hit a critical moment, and others are topic and broker operations.
 
-Some bugs appear only when two events coincide. For example, a voter may die between sending its response and writing to disk. Or a
-partition may change while its leader's AlterPartition request is in flight. Such races rarely happen by chance, so these faults provoke
-them.
+Some bugs appear only when two events coincide. For example, a voter may die between sending its response and writing to disk. Similarly, a
+partition may change while its leader's AlterPartition request is in flight. Such races rarely happen by chance, so these faults trigger
+them deliberately.
 
 This module uses its own random generator, so enabling its faults does not change the plan for the other faults.
 """
@@ -233,7 +233,7 @@ class WideNemesis(Nemesis):
             world.delay(voter_id, other, rng.uniform(0.0, VOTES_LATE_MAX_MS), one_way=True)
             world.delay(other, voter_id, rng.uniform(0.0, VOTES_LATE_MAX_MS), one_way=True)
         if len(voters) <= MAJORITY_WITHOUT_ONE:
-            # The other two voters become candidates, and the old leader restarts so that both can request its vote.
+            # With only three voters, restart the old leader quickly. The other two voters become candidates and compete for its vote.
             world.kill(leader)
             world.at(world.now_ms + rng.uniform(0.0, BACK_TO_VOTE_MS), self._down(leader))
             up = _nothing

@@ -271,7 +271,7 @@ def shrink_commits(stage: ScenarioStage) -> None:
         written is not None and written.error is Errors.NONE,
         f"the record is acknowledged when broker 2 has left the ISR; the response was {written}",
     )
-    # On a live cluster, the leader may act on the ISR change before the controller reports it.
+    # Wait briefly, because on a live cluster the leader may act on the ISR change before the controller reports it.
     partition.wait_isr(1, within_s=1.0)
     stage.wait(lambda: partition.high_watermark(1) == 2, "the high watermark has moved", 1.0)
     stage.tell(translatable("broker 2 leaves the ISR, so the record is committed {seconds:.2f} s after it was sent").format(seconds=took_s))

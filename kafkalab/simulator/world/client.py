@@ -146,7 +146,7 @@ class SimClient:
             "topics": [{"topic_id": None, "name": topic} for topic in self.topics],
             "allow_auto_topic_creation": False,
         }
-        # The known brokers may all have moved, so occasionally fall back to a bootstrap address.
+        # The cached broker addresses may all be outdated, so occasionally fall back to a bootstrap address.
         if self.rng.random() < 0.2:
             self._brokers.clear()
         self.ask(self.some_broker(), ApiKey.METADATA, body, self._learned, METADATA_TIMEOUT_MS)

@@ -215,7 +215,7 @@ class SimLoop:
         self, protocol_factory: Any, host: Any = None, port: Any = None, *, start_serving: bool = True, **_: Any
     ) -> Any:
         assert self.network is not None, "this loop has no network"
-        # A simulated node has one address.
+        # A simulated node listens on exactly one address.
         (address,) = (host,) if isinstance(host, str) else host
         server = SimServer(self, protocol_factory, (address, port))
         if not self.network.bind(server):

@@ -176,8 +176,8 @@ class _Pipe:
         self._line_free_ms = 0.0
         self._held: deque[tuple[int, bytes]] = deque()
         self.withheld_bytes = 0
-        """The number of bytes that are blocked by a cut link or were sent to a closed peer. This is reported as the sender's write buffer
-        size, because a real node on loopback would notice both cases immediately.
+        """The number of bytes that are blocked by a cut link or were sent to a closed peer. This count is reported as the sender's write
+        buffer size, so that the node detects both cases immediately, as a real node on loopback would.
         """
 
     def send(self, kind: int, data: bytes) -> None:

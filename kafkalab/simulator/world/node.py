@@ -273,7 +273,7 @@ class SimNode:
     def _raised(self, context: dict[str, Any]) -> None:
         error = context.get("exception")
         if isinstance(error, ApiError) and error.error is Errors.KAFKA_STORAGE_ERROR and self.storage.faults.active:
-            # The disk fault is known already, and its consequences are handled elsewhere.
+            # Ignore the error. It results from an injected disk fault, which is handled elsewhere.
             return
         self._broken(self, str(context.get("message")), error)
 

@@ -329,7 +329,7 @@ class MemoryStorage:
 
         def work() -> None:
             for inode, size in sizes:
-                # Data that has since been truncated cannot be synced.
+                # Skip files that were truncated after the sync was requested.
                 if inode.synced < size <= len(inode.content):
                     inode.synced = size
             for made in names:
@@ -411,4 +411,4 @@ class MemoryStorage:
 
 
 def _nothing() -> None:
-    """A background task that does nothing. The file is actually replaced in the task's completion callback."""
+    """A no-op background task. Its completion callback replaces the file."""

@@ -121,7 +121,8 @@ class SimZooKeeperUser:
     def _synced(self, path: str, committed: int, epoch: int, reply: ZkReply) -> None:
         node_id = next(node_id for node_id, address in self._world.servers.items() if address == self._client.server)
         server = self._world.nodes[node_id].server
-        # As in ZooKeeper, sync is not a quorum operation, so a deposed leader may still return stale data.
+        # Require an up-to-date read only if the server is still serving in the same epoch. As in ZooKeeper, sync is not a quorum operation,
+        # so a deposed leader may still return stale data.
         is_binding = not reply.error and server is not None and server.is_serving and server.zab.epoch == epoch
         self._client.get(path, partial(self._read, path, committed if is_binding else -1, is_watching=False))
 

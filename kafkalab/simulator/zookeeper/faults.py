@@ -66,7 +66,7 @@ class ZooKeeperNemesis(WideNemesis):
         if episode.kind in ZOOKEEPER_KINDS and not world.ensemble:
             return None
         if episode.kind == "newcomer" and world.controller_ids:
-            # A migration covers only the brokers that existed when it started.
+            # Do not add a broker during a migration, because the migration covers only the brokers that existed when it started.
             return None
         if episode.kind in ("kill_controller", "power_loss_controller") and not self._is_in_quorum(episode.nodes[0]):
             if (active := world.active_controller()) is None:
@@ -156,7 +156,7 @@ class ZooKeeperNemesis(WideNemesis):
         world.delay(ZOOKEEPER, controller, rng.uniform(0.0, NOTIFICATION_DELAY_MAX_MS), one_way=True)
 
         def delete(epoch: ZkReply, owner: ZkReply) -> None:
-            # During a migration, the znode is persistent and is owned by the KRaft quorum.
+            # Delete /controller only if it is ephemeral. During a migration, it is persistent and is owned by the KRaft quorum.
             if epoch.stat is not None and owner.stat is not None and owner.stat.ephemeral_owner and not self._is_over:
                 check = ZkRequest(OpCode.CHECK, paths.CONTROLLER_EPOCH, version=epoch.stat.version)
                 self._operator.multi([check, ZkRequest(OpCode.DELETE, paths.CONTROLLER)], lambda _reply: self._reassign(episode) and None)

@@ -79,7 +79,7 @@ def _release_plain_fetches(testbed: Testbed) -> None:
     """Release the held share fetches that do not acknowledge any records."""
     for held in testbed.host.held():
         if not any("acknowledgement_batches" in field.path for field in held.fields):
-            # The client may have disconnected in the meantime.
+            # Ignore the error if the client has disconnected in the meantime.
             with suppress(RuleRejected):
                 testbed.host.release(held.id)
 

@@ -37,8 +37,8 @@ class Fault:
     name: str
     rule: Rule
     apis: tuple[str, ...]
-    """The APIs whose requests can trigger the fault, in order of preference. The audit picks the first one in the list, skipping any that
-    the application did not use in the fault-free run.
+    """The APIs whose requests can trigger the fault, in order of preference. The audit picks the first listed API that the application used
+    in the fault-free run.
     """
     lack: str
     """Explains why the fault does not apply to an application that uses none of these APIs."""

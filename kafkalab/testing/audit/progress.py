@@ -65,7 +65,7 @@ def work_done_by(row: Row) -> Work | None:
 
 def subjects_of(row: Row) -> list[str]:
     """Return the groups named in a request, or its partitions if it names no group."""
-    # An idle ShareFetch request lists no partitions, so it is identified by its group.
+    # Prefer the group, because an idle ShareFetch request lists no partitions.
     return list(row.groups) or [str(partition) for partition in partitions_of(row)]
 
 

@@ -41,7 +41,7 @@ def run_once(setup: AuditSetup, plan: TrialPlan | None, interrupted: threading.E
         cluster_started_ms = now_ms()
         cluster.start()
         templates = {
-            # A Python application would lose its buffered output when terminated.
+            # Disable buffering, or a Python application would lose its buffered output when terminated.
             "PYTHONUNBUFFERED": "1",
             "KAFKALAB_AUDIT_CASE": plan.fault.name if plan and plan.fault else NO_FAULT,
             "KAFKALAB_AUDIT_DIR": tempfile.mkdtemp(prefix="application-", dir=cluster.host.data_dir),

@@ -155,7 +155,7 @@ def _after_strike(fault: AnyFault, run: Run, strike: Strike, baseline: Run) -> t
         return AuditVerdict.FAILED, f"{exited}."
     if baseline.status is None and run.worked_s < EARLY_SHARE * baseline.worked_s:
         return AuditVerdict.FAILED, f"{exited}. Without a fault it keeps running."
-    # A restarted job may find that it has nothing left to do.
+    # Count a clean exit after a restart as a recovery, because the restarted job may have no work left.
     if strike.recovery_s is not None or strike.work is Work.ANY:
         return AuditVerdict.RECOVERED, ""
     if strike.work in WRITING:

@@ -145,7 +145,8 @@ class Watch:
             return not self._testbed.is_underway and now_ms() >= self._started_ms + allowed_ms
         if now_ms() >= max(self._settled_ms, self._fed_ms, self._extended_ms) + allowed_ms and not self._extend_if_catching_up():
             return True
-        # If a job waits for a fixed number of records, it cannot be expected to exit after being restarted partway through.
+        # If the application exited on its own in the baseline run, wait for it to exit again. The exception is a fault that disrupts the
+        # application itself: a job that waits for a fixed number of records may never exit if it is restarted partway through.
         if baseline.status is not None and not (isinstance(self._fault, ApplicationFault) and self._feed.partitions):
             return False
         if self._fault is not None and self._progress.resumed_ms is None:
@@ -208,7 +209,7 @@ class Watch:
     # --- the result ------------------------------------------------------------------------------
 
     def _result(self, status: int | None, obstacle: str = "") -> Run:
-        # On Windows, Ctrl+C terminates the application too.
+        # Check for an interrupt first. On Windows, Ctrl+C also terminates the application, and that exit must not be evaluated as a result.
         if self._interrupted.is_set():
             raise Interrupted
         progress, host, ended_ms = self._progress, self._testbed.host, now_ms()

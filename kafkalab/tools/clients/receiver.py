@@ -59,7 +59,7 @@ class Receiver(ClientHandle):
         """
 
         def leave() -> None:
-            with suppress(KafkaException, OSError):  # Any fatal error or closed pipe has already been detected.
+            with suppress(KafkaException, OSError):  # Ignore errors on close. Any fatal error or closed pipe has already been detected.
                 self.client.close()
 
         closing, began = threading.Thread(target=leave, name="kafkalab-leave", daemon=True), time.monotonic()

@@ -125,7 +125,7 @@ def consumer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
     """The librdkafka config for a consumer."""
     defaults = {"isolation.level": "read_uncommitted", "check.crcs": "true", "allow.auto.create.topics": "true"}
     settings = _translate({**defaults, **properties}, _CONSUMER, hint)
-    # With an empty group id, confluent-kafka would abort the process.
+    # Reject an empty group id, which would make confluent-kafka abort the process.
     if not settings.get("group.id"):
         raise invalid("group.id", "''", "The group id must not be empty", "Check for an unset shell variable.")
     if settings.get("auto.offset.reset") == "none":
@@ -136,7 +136,8 @@ def consumer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
             raise invalid(
                 "partition.assignment.strategy", classes, f"Only these assignors are supported without a JVM: {', '.join(_ASSIGNORS)}"
             )
-        # librdkafka cannot mix eager and cooperative assignors. Given a mixed list, the Java consumer uses eager rebalancing.
+        # librdkafka cannot mix eager and cooperative assignors. If the list has both kinds, keep only the eager assignors, because the Java
+        # consumer uses eager rebalancing in that case.
         settings["partition.assignment.strategy"] = ",".join([name for name in names if name != "cooperative-sticky"] or names)
     # Override two librdkafka defaults. The default fetch.queue.backoff.ms would pause fetching for a second whenever the queue is full. The
     # default message.max.bytes would rule out small values of fetch.max.bytes, which must be at least message.max.bytes.

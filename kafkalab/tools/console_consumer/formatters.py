@@ -83,7 +83,7 @@ def _default_formatter(properties: Mapping[str, str], deserializers: Mapping[str
         "partition": lambda message: b"Partition:%d" % message.partition(),
         "offset": lambda message: b"Offset:%d" % message.offset(),
         "delivery": lambda message: f"Delivery:{message.delivery_count() or 'NOT_PRESENT'}".encode(),
-        # Kafka's console consumers do not pass the leader epoch to their formatter.
+        # Always print NOT_PRESENT, because Kafka's console consumers do not pass the leader epoch to their formatter.
         "epoch": lambda message: b"Epoch:NOT_PRESENT",
         "headers": headers,
         "key": lambda message: content("key", message.key()),

@@ -114,7 +114,7 @@ class _Session:
         reporter = threading.Thread(target=self._report, name="kafkalab-deliveries", daemon=True)
         reporter.start()
         try:
-            # A partial line interrupted by a signal is not sent.
+            # If a signal interrupts the input, the incomplete line is not sent.
             with suppress(KeyboardInterrupt):
                 for number, line in enumerate(read_lines(self._chunks(), self._call.hint), 1):
                     if self._stop.status:
@@ -157,7 +157,7 @@ class _Session:
 
     def _report(self) -> None:
         while not self._is_sync and not self._ended.wait(REPORT_INTERVAL_S):
-            with suppress(OSError):  # The main thread will also detect the closed pipe.
+            with suppress(OSError):  # Ignore a closed pipe here, because the main thread also detects it.
                 self._sender.client.poll(0)
                 sys.stdout.flush()
 

@@ -53,7 +53,7 @@ def _options(call: ToolCall) -> DumpOptions:
     if (max_bytes := call.number("max-bytes", bits=64)) is not None and max_bytes < 1:
         raise UsageError("--max-bytes must be at least 1.")
     return DumpOptions(
-        # The shell expands `--files *.log` to several arguments.
+        # Include the positional arguments, because the shell expands `--files *.log` to several arguments.
         files=tuple(Path(name) for names in (*call.texts("files"), *call.words) for name in names.split(",") if name),
         print_data=call.has("print-data-log", "key-decoder-class", "value-decoder-class"),
         deep=call.has("deep-iteration"),

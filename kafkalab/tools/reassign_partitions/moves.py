@@ -121,7 +121,7 @@ def cancel(call: ToolCall) -> None:
     if back := {replica: path for replica, path in dirs.current.items() if replica in dirs.future}:
         _move_between_dirs(call, back, timeout_ms)
     else:
-        # Kafka's tool omits the newline here.
+        # Kafka's tool prints no newline here. Add one only on a terminal or with --json.
         call.print("None of the specified partition moves are active.", end="\n" if call.is_json or sys.stdout.isatty() else "")
     clear_throttles(call, plan)
 

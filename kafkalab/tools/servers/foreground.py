@@ -127,13 +127,13 @@ def _announce(runner: NodeRunner, hub: TelemetryHub, say: Callable[[str], None])
     try:
         runner.wait_ready(threading.TIMEOUT_MAX)
     except NodeFailed:
-        return  # The main thread logs the reason.
+        return  # The main thread logs the failure.
     say(f"{node_line_start(spec)}{address} pid={os.getpid()}")
     while not _is_serving(runner, hub):
         if not runner.is_alive:
             return
         time.sleep(POLL_S)
-    # Scripts wait for these exact Kafka and ZooKeeper log messages.
+    # Log the same messages as Kafka and ZooKeeper, because scripts wait for this exact text.
     if spec.is_zookeeper:
         _log.info("binding to port /%s", address)
     else:

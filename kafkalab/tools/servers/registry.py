@@ -76,7 +76,7 @@ class RunningNode(NamedTuple):
 
     def ask(self, request: StopRequest) -> None:
         """Ask the node to stop, and return immediately."""
-        with suppress(FileNotFoundError):  # The node has just exited.
+        with suppress(FileNotFoundError):  # The directory is missing if the node has just exited.
             (self.folder / request).touch()
 
     def is_running(self) -> bool:

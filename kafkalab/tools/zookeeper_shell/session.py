@@ -111,7 +111,7 @@ class ShellSession:
     async def _hang_up(self) -> None:
         self._client.abort()
         await asyncio.gather(*asyncio.all_tasks() - {asyncio.current_task()}, return_exceptions=True)
-        # Sockets close on the next event loop iteration.
+        # Yield once, because the sockets close on the next event loop iteration.
         await asyncio.sleep(0)
 
     def _changed(self, change: SessionChange) -> None:

@@ -78,7 +78,7 @@ class ZooKeeperShell:
         if not sys.stdin.isatty():
             yield from input_lines(sys.stdin)
             return
-        with suppress(ImportError):  # The Windows console has built-in line editing.
+        with suppress(ImportError):  # readline is unavailable on Windows, where the console has built-in line editing.
             import readline  # noqa: F401
         with suppress(EOFError):
             while True:
@@ -124,7 +124,7 @@ class ZooKeeperShell:
 
     def _print_event(self, state: str, kind: str, path: str) -> None:
         if self._prints_watches:
-            with suppress(OSError):  # The main thread reports a closed pipe.
+            with suppress(OSError):  # Ignore a closed pipe here, because the main thread reports it.
                 data = None if kind == "None" else {"event": kind, "path": path}
                 self._call.print(f"\nWATCHER::\n\nWatchedEvent state:{state} type:{kind} path:{path}", data)
                 sys.stdout.flush()

@@ -255,7 +255,7 @@ def read_command(call: ToolCall, session: ShellSession, name: str, arguments: Se
                 raise ToolError(f"Missing argument for option: {letter}")
             options[letter] = parse_int(rest.pop(0)) if letter in _WITH_VALUE else 1
     if "[-w]" in command.usage and len(words) == 2:
-        # ZooKeeper 3.4 syntax, which many tutorials still show.
+        # Accept the ZooKeeper 3.4 syntax, which many tutorials still show.
         call.warn(f"'{name} path [watch]' has been deprecated. Please use '{name} {command.usage}' instead.", style=None)
         options["w"] = len(words.pop())
     if not command.words_min <= len(words) <= command.words_max:

@@ -112,7 +112,7 @@ class CommandFailure:
     advice: str
 
     def __str__(self) -> str:
-        # A translation may start with a name, whose case must be preserved.
+        # Lowercase the first letter only in English. In other languages, the text may start with a name whose case must be preserved.
         action = self.tried[:1].lower() + self.tried[1:] if current_language() == ENGLISH else self.tried
         return "\n".join(filter(None, (tr("Could not {action}.").format(action=action), self.answer, self.advice)))
 
@@ -160,7 +160,7 @@ class CommandGateway(QObject):
         self._closed = False
         self.why_not: Callable[[], str] = str
         """A callback that explains why the app is currently rejecting all commands. It returns an empty string if commands are allowed."""
-        # Emitted by worker threads, received in the Qt thread.
+        # Use a queued connection, because the signal is emitted by worker threads and handled in the Qt thread.
         self._settled.connect(self._settle, Qt.ConnectionType.QueuedConnection)
 
     # --- the cluster ---------------------------------------------------------------------------

@@ -26,8 +26,8 @@ time for a slow frame.
 IDLE_INTERVAL_MS: Final = int(SAMPLE_INTERVAL_MS)
 """The telemetry poll interval while no events arrive. Polling is then needed only to update the displayed rates."""
 IDLE_AFTER: Final = 60
-"""The number of consecutive polls without events after which polling slows down. The delay lets quorum vote animations finish smoothly,
-because they advance only once per poll.
+"""The number of consecutive polls without events after which polling slows down. Quorum vote animations advance once per poll, so slowing
+down any sooner would make them stutter.
 """
 NEWS_WAIT_S: Final = 5.0
 

@@ -40,7 +40,7 @@ class FaultUndo(QObject):
         gateway.finished.connect(self._finished)
 
     def _started(self, command: SubmittedCommand) -> None:
-        # Skip commands that the undo stack itself issued. They always have a result callback.
+        # Skip commands that the undo stack itself issued. Those commands can be recognized because they always have a result callback.
         if command.asked is not None and command.on_result is None:
             calls = command.asked.calls if isinstance(command.asked, Several) else [command.asked]
             self._ways_back[command.number] = [back for step in calls for back in _reverse(step, self._cluster)]

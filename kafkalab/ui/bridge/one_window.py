@@ -1,7 +1,7 @@
 """Lets a second app instance bring the first instance's window to the front when both use the same data directory.
 
-The first instance listens on a local socket whose name is derived from the directory. The socket is not used to decide whether the
-directory is in use. That is the job of the directory's lock.
+The first instance listens on a local socket whose name is derived from the directory. Whether the directory is in use is determined by the
+directory's lock, not by the socket.
 """
 
 from __future__ import annotations
@@ -39,14 +39,14 @@ class WindowSocket(QObject):
     def __init__(self, parent: QObject | None = None) -> None:
         super().__init__(parent)
         self._server = QLocalServer(self)
-        # No other user of this machine may control this window.
+        # Restrict the socket to the current user, so that other users cannot control this window.
         self._server.setSocketOptions(QLocalServer.SocketOption.UserAccessOption)
         self._server.newConnection.connect(self._accept)
 
     def listen(self, folder: Path) -> None:
         """Listen on a directory's socket. The caller holds the directory lock, so no other instance is listening."""
         name = socket_name(folder)
-        # A killed instance leaves its socket behind.
+        # Remove any stale socket left behind by a killed instance.
         QLocalServer.removeServer(name)
         if not self._server.listen(name):
             _log.warning("other KafkaLab instances will not be able to find this window: %s", self._server.errorString())

@@ -120,7 +120,8 @@ class Player(QObject):
         if replay.at_ms + span_ms >= history.end_ms:
             self.go_live()
         elif replay.at_ms < history.start_ms:
-            # The upcoming frames were evicted because the history reached its size limit.
+            # The history has reached its size limit and dropped the frames at the playback position. Continue from the oldest remaining
+            # frame.
             self.show(history.start_ms)
             self.play()
         else:

@@ -130,7 +130,7 @@ class Switcher(QObject):
         if is_lab(entry):
             lab = lab_at(entry.address)
             problem = tr("This cluster's process has exited.") if lab is None else why_incompatible(lab)
-            # A ``Lab`` that was restarted on the same ports is a new instance, so it has to be opened again.
+            # Compare the timestamps too. A ``Lab`` that was restarted on the same ports is a new instance, so it does not count as open.
             return Listed(entry, is_open and entry.opened_ms == self.current.opened_ms, problem=problem)
         if options is None or folder is None:
             return Listed(entry, is_open)

@@ -66,7 +66,7 @@ def write_table(model: QAbstractItemModel, path: Path, rows: Iterable[int] | Non
     """
     render = _BY_SUFFIX.get(path.suffix.lower(), as_csv)
     text = render(*table_of(model, rows, columns))
-    # Without a byte order mark Excel reads CSV in the system's code page.
+    # Add a byte order mark to non-ASCII CSV files. Without it, Excel decodes the file with the system code page.
     data = text.encode("utf-8-sig" if render is as_csv and not text.isascii() else "utf-8", "replace")
     replace_file(path, data)
 

@@ -38,7 +38,7 @@ def _with_concepts(query: str, matches: list[PaletteEntry], entries: Sequence[Pa
     """Add matching glossary entries to the search results. An entry matches if it contains the query. Commands and cluster resources that
     also contain the query rank higher.
 
-    If the query is a complete glossary term, only results that start with the query rank higher. For example, ``broker`` lists a broker
+    If the query is a complete glossary term, they rank higher only if they start with the query. For example, ``broker`` lists a broker
     first, but ``commit`` lists the glossary entry first.
     """
     typed = " ".join(query.casefold().split())

@@ -1,6 +1,7 @@
 """The sidebar's tree model: the cluster and its nodes, topics and their partitions, applications and their groups.
 
-Updates diff the desired rows against the existing rows. Surviving rows keep their index, which preserves selection and expansion.
+Each update compares the desired rows with the existing rows. Rows that remain keep their index, which preserves their selection and
+expansion state.
 """
 
 from __future__ import annotations
@@ -236,7 +237,7 @@ class SidebarModel(QAbstractItemModel):
             if row < len(parent.children) and parent.children[row].face.key == face.key:
                 self._set_face(parent.children[row], face)
                 continue
-            # The row is new, or the order changed.
+            # The row is either new or has moved. If it has moved, remove it from its old position first.
             for other in range(row + 1, len(parent.children)):
                 if parent.children[other].face.key == face.key:
                     self._remove(parent, other)

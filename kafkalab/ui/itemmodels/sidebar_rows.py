@@ -23,7 +23,7 @@ from kafkalab.ui.theme.formats import format_count
 
 
 class Folder(NamedTuple):
-    """The key of a row that only contains other rows and has no page."""
+    """The key of a row that groups other rows and has no page."""
 
     owner: Link | LinkKind
     name: str

@@ -21,7 +21,7 @@ from kafkalab.ui.theme.plain_text import visible
 Row = TypeVar("Row")
 
 
-# A frozen dataclass with slots cannot be created through a generic alias such as ``Column[str](…)``.
+# Do not use slots here, because a frozen dataclass with slots cannot be instantiated through a generic alias such as ``Column[str](…)``.
 @dataclass(frozen=True)
 class Column(Generic[Row]):
     """One column of a table."""

@@ -64,7 +64,7 @@ class AttachedModel(ClusterModel):
     def _contact_made(self, event: ContactMade, change: ChangeSet) -> None:
         before = self.contact
         if before is not None and before.cluster_id != event.cluster_id:
-            self.quorum.epoch = 0  # A different cluster now listens at this address.
+            self.quorum.epoch = 0  # Reset the epoch, because a different cluster now listens at this address.
         if before is None or self.loss is not None or before.cluster_id != event.cluster_id:
             self._timeline.tell(replace(event, gaps=()), "●", Tone.OK, Link.cluster())
             change.parts.add(Part.NODES)

@@ -67,7 +67,9 @@ from kafkalab.ui.model.timeline.zookeeper import EnsembleNarrator
 
 SPARKLINE_POINTS: Final = 60
 FIRST_ELECTIONS_MS: Final = 5_000.0
-"""At startup, elections are reported after the brokers are unfenced. Partitions may lack a leader or followers for this long."""
+"""How long after startup partitions may be without a leader or followers before this counts as a problem. The first elections are reported
+only after the brokers are unfenced.
+"""
 
 _NO_DEFAULT_ROW: Final = (ContactMade, ContactLost, CommandGiven, ScenarioEnded)
 """Event types that never get a generic timeline row. Any other event type gets a generic row unless it has its own description or
@@ -144,7 +146,8 @@ class ClusterModel:
         fault_narrator = FaultNarrator(self._timeline, self.failover, self.node_name)
 
         self._is_starting = True  # Set when all brokers are down. Cleared once the brokers have started and leaders have been elected.
-        self._links_changed_at_ms = -1.0  # The time of the last network fault event. The event arrives before the updated fault state.
+        # The time of the last network fault event. It is saved for use with the updated fault state, which arrives after the event.
+        self._links_changed_at_ms = -1.0
         self._sampled_at_ms = -1.0
         self._event_handlers = merge(
             (
@@ -352,8 +355,8 @@ class ClusterModel:
         return str(link) if client is None else client.title
 
     def is_superseded(self, broker_id: int) -> bool:
-        """Whether a broker is both isolated and fenced. Such a broker still acts as leader and coordinator, because it does not know that
-        it has been replaced.
+        """Whether a broker is both isolated and fenced. Such a broker still acts as leader and coordinator, because it has not received the
+        metadata that names its replacement.
         """
         node = self.nodes.get(broker_id)
         return node is not None and node.fenced and any(link.is_cut for link in self.faults.of(broker_id))
@@ -468,7 +471,7 @@ class ClusterModel:
             write(event)
 
     def _apply_levels(self, levels: Mapping[lv.LevelKey, lv.Level | None], change: ChangeSet) -> None:
-        # State updates arrive unordered, so apply them in dependency order.
+        # State updates arrive in no particular order, so apply them in dependency order.
         kinds, now_ms = LevelChanges(levels), self.now_ms
         self._nodes.apply_levels(kinds, now_ms, change)
         for _, links in kinds.of(lv.LinksKey):

@@ -18,7 +18,9 @@ UI_FAMILY: Final = "Inter"
 MONO_FAMILY: Final = "DejaVu Sans Mono"
 SYMBOLS_FAMILY: Final = "KafkaLab Symbols"
 HANGUL_FAMILIES: Final = ("KafkaLab Hangul", "KafkaLab Hangul Rare")
-"""The Hangul font families. Common syllables come in two weights and rare syllables in only one, which saves a megabyte."""
+"""The Hangul font families. Common syllables are included in two weights. Rare syllables are included in only one weight, which saves a
+megabyte.
+"""
 
 
 @cache
@@ -33,7 +35,8 @@ def load_fonts() -> tuple[str, ...]:
             font_id = QFontDatabase.addApplicationFont(str(path))
             if font_id >= 0:
                 families += QFontDatabase.applicationFontFamilies(font_id)
-    # Qt tries the substitute fonts for missing characters, even when the font family is set by a style sheet.
+    # Register the Hangul fonts as substitutes. Qt uses substitutes for missing characters even when the font family is set by a style
+    # sheet.
     for family in (UI_FAMILY, MONO_FAMILY, SYMBOLS_FAMILY):
         QFont.insertSubstitutions(family, list(HANGUL_FAMILIES))
     return tuple(dict.fromkeys(families))
@@ -53,7 +56,8 @@ def ui_font(size_px: int = tokens.FONT_UI_PX, *, semibold: bool = False) -> QFon
     """The font for text."""
     font = _font([UI_FAMILY, SYMBOLS_FAMILY, "sans-serif"], size_px, QFont.Weight.DemiBold if semibold else QFont.Weight.Normal)
     # Use tabular (equal-width) digits, so that text does not shift when a number changes.
-    if hasattr(QFont.Tag, "fromString") and (tag := QFont.Tag.fromString("tnum")) is not None:  # PySide 6.8.1 cannot create a QFont.Tag.
+    # Check for this method first, because PySide 6.8.1 cannot create a QFont.Tag.
+    if hasattr(QFont.Tag, "fromString") and (tag := QFont.Tag.fromString("tnum")) is not None:
         font.setFeature(tag, 1)
     return font
 

@@ -29,10 +29,10 @@ _RIGHT_TO_LEFT_RUN: Final = re.compile(rf"\u200e?([{_RIGHT_TO_LEFT}](?:[ 0-9.,:!
 
 
 def visible(text: str) -> str:
-    r"""The text for one line of the screen. Applying this again changes nothing.
+    r"""Sanitize text for display on a single line. This function is idempotent.
 
-    A character that acts on its neighbours is written as its escape (``\n``, ``\u202e``). Hebrew or Arabic words keep their
-    direction, between marks that keep them from reordering the words and figures around them.
+    Characters that affect the surrounding text are replaced with escape sequences (``\n``, ``\u202e``). Hebrew and Arabic text keeps its
+    direction, but is enclosed in left-to-right marks so that it cannot reorder adjacent words and numbers.
     """
     if _SUSPECT.search(text) is None:
         return text

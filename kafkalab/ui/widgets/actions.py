@@ -96,7 +96,7 @@ class ActionRegistry(QObject):
         shown = QAction(caption(action.title), self._owner)
         shown.setObjectName(action.id)
         shown.setCheckable(action.checkable)
-        # Otherwise macOS moves actions called "Settings" or "About" into the application menu.
+        # Disable the menu role. Otherwise, macOS moves actions called "Settings" or "About" into the application menu.
         shown.setMenuRole(QAction.MenuRole.NoRole)
         if action.shortcut is not None:
             shown.setShortcut(QKeySequence(action.shortcut))

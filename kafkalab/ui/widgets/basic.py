@@ -53,7 +53,7 @@ _HEADINGS = ("page-title", "title", "heading", "strong")
 
 
 class _TermLabel(QLabel):
-    """The base class for labels that underline glossary terms. Labels without terms have no overhead."""
+    """The base class for labels that underline glossary terms. The underlining adds no overhead for labels that contain no terms."""
 
     terms: TermPlaces | None = None
 
@@ -104,14 +104,14 @@ class Label(_TermLabel):
         if super().text() == self._text or not self.textInteractionFlags() & Qt.TextInteractionFlag.TextSelectableByMouse:
             super().contextMenuEvent(event)
             return
-        # Qt's default menu would copy the escaped text instead of the original.
+        # Use a custom menu, because Qt's default menu would copy the escaped text instead of the original.
         menu, text = QMenu(self), self._selected_original() if self.hasSelectedText() else self._text
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.addAction(tr("Copy"), lambda: QGuiApplication.clipboard().setText(text))
         menu.popup(event.globalPos())
 
     def _selected_original(self) -> str:
-        # Qt counts UTF-16 code units.
+        # Convert the selection position, because Qt measures it in UTF-16 code units.
         start = len(super().text().encode("utf-16-le")[: 2 * self.selectionStart()].decode("utf-16-le", "ignore"))
         return original_part(self._text, start, start + len(self.selectedText()), has_lines=self.wordWrap())
 
@@ -145,7 +145,8 @@ class Completer(QCompleter):
         popup = self.popup()
         assert popup is not None, "a completer makes its popup when it is asked for it"
         popup.setItemDelegate(TextDelegate(popup))
-        # Disable Qt's own click replay, which happens only on Windows.
+        # On Windows, Qt resends the click that closes a popup. Disable this, because the event filter below forwards the click on all
+        # platforms.
         popup.setAttribute(Qt.WidgetAttribute.WA_NoMouseReplay)
         popup.installEventFilter(_ClickPasser(popup))
 
@@ -277,7 +278,9 @@ class Chooser(QComboBox):
         self.setItemDelegate(TextDelegate(self))
 
     def offer(self, names: Sequence[str], chosen: str) -> None:
-        """Replace the names and select ``chosen`` if present. Emits no signal, because signals are reserved for user input."""
+        """Replace the names and select ``chosen`` if present. No signal is emitted, because the signals report only changes made by the
+        user.
+        """
         with QSignalBlocker(self):
             if tuple(names) != self._names:
                 self._names = tuple(names)
@@ -414,7 +417,7 @@ class DockTitle(QWidget):
         self.setFixedHeight(DOCK_TITLE_HEIGHT)
 
     def sizeHint(self) -> QSize:
-        # Docks follow the size hint and ignore the fixed height.
+        # Include the height in the size hint, because a dock uses its title bar's size hint and ignores the fixed height.
         return QSize(super().sizeHint().width(), DOCK_TITLE_HEIGHT)
 
     def minimumSizeHint(self) -> QSize:

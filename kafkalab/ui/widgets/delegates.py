@@ -95,7 +95,7 @@ class RowDelegate(TextDelegate):
             self._paint_band(painter, area, index, view)
         inner = area.adjusted(self._padding if index.column() else self._edge, 0, -self._padding, 0)
         text, tone, is_mono, is_name, alignment, topic, glyph, remark = _cell_of(view.model(), index)
-        # Tone.OFF is too faint for text.
+        # Use the muted color instead of Tone.OFF, which is too faint for text.
         colour = _colour(theme.muted if tone == Tone.OFF else theme.tone(tone))
         if topic is not None:
             painter.setPen(Qt.PenStyle.NoPen)

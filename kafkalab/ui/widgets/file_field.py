@@ -24,7 +24,7 @@ class FileField(QWidget):
         self.setFocusProxy(self.edit)
 
     def path(self) -> Path | None:
-        # "Copy as path" on Windows adds the quotes.
+        # Strip quotation marks, because "Copy as path" on Windows puts them around the path.
         text = self.edit.text().strip().strip('"')
         return Path(os.path.expanduser(text)).absolute() if text else None
 

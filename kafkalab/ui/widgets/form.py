@@ -96,8 +96,8 @@ class FormDialog(QDialog):
     succeeded = Signal(object)
     """Emits the result after the dialog has closed."""
     keeps_page_visible = False
-    """If True, the dialog stays out of the way during a lesson: it opens at a small size at the bottom of the window. The user can then
-    watch the page while using the dialog.
+    """If True, the dialog opens at a small size at the bottom of the window during a lesson. The user can then watch the page while using
+    the dialog.
     """
 
     def __init__(
@@ -178,7 +178,7 @@ class FormDialog(QDialog):
     def open(self) -> None:
         """Show the dialog and focus its first field, unless the subclass has already focused another widget."""
         fields = self.tab_order()
-        # The buttons were created before the fields, so by default they would come first in the tab order.
+        # Set the tab order explicitly. The buttons were created before the fields, so by default they would come first.
         for before, after in pairwise(dict.fromkeys([*fields, self.submit_button if self.submit_button.text() else self.close_button])):
             self.setTabOrder(before, after)
         if fields and self.focusWidget() is None:
@@ -260,7 +260,7 @@ class FormDialog(QDialog):
         """Show a status message above the buttons."""
         self.status.setText(text)
         set_role(self.status, role)
-        # Qt does not automatically increase a window's height when a label wraps.
+        # Adjust the height here, because Qt does not automatically increase a window's height when a label wraps.
         if self.isVisible():
             self.column.activate()
             self.resize(self.width(), max(self.height(), self.column.minimumHeightForWidth(self.width())))
@@ -289,7 +289,7 @@ class FormDialog(QDialog):
             try:
                 self._result = work(job)
                 outcome.append(None)
-            except Exception as error:  # shown by the dialog
+            except Exception as error:  # the dialog displays this error
                 outcome.append(error)
 
         def end() -> None:

@@ -100,7 +100,7 @@ class MessageTree(ValueTree):
             node = item.node
             is_one_of_many = len(elements) > OPENED_CHILDREN_MAX and item in elements
             if node.children and self._lines_left > 0 and node.name not in FOLDED and not is_one_of_many:
-                # A list of plain values is already shown inline.
+                # Do not expand a list of plain values, because its values are already shown inline.
                 if node.children[0].name != "[0]" or node.children[0].children:
                     self._lines_left -= len(node.children)
                     item.setExpanded(True)

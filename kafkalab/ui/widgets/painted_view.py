@@ -106,8 +106,8 @@ class PaintedView(QWidget):
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         self.draw_picture(painter, self.ratio)
         self.draw_overlay(painter)
-        # Redraw the cached image too. Subclasses assume that it contains whatever draw_picture drew last, but this call drew to the export
-        # instead.
+        # Invalidate the cached image. Subclasses assume that it holds the most recent output of draw_picture, but that output has just gone
+        # to the export painter instead.
         self.invalidate()
 
     def invalidate(self) -> None:
@@ -172,7 +172,7 @@ class PaintedView(QWidget):
             self._focus = next((region for region in self.regions if region.link == focus.link and region.action == focus.action), None)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """The layout depends on the size, so redraw the cached image."""
+        """Redraw the cached image, because the layout depends on the widget's size."""
         self._picture = None
         super().resizeEvent(event)
 

@@ -191,7 +191,7 @@ class ChipPainter:
             ink = ink_on(base)
         elif role is ReplicaRole.OFFLINE:
             rounded(painter, rect, tokens.RADIUS_CHIP, None, pen(theme.off, tokens.STROKE_CARD, (3.0, 3.0)))
-            # theme.off is too faint for text.
+            # Use the muted color, because theme.off is too faint for text.
             ink = theme.muted
         else:
             rounded(painter, rect, tokens.RADIUS_CHIP, theme.panel, pen(base, tokens.STROKE_CARD))

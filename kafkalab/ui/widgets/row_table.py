@@ -42,7 +42,7 @@ class SortHeader(QHeaderView):
 
     def __init__(self) -> None:
         super().__init__(Qt.Orientation.Horizontal)
-        # Sections are clickable by default only in the header that QTableView creates itself.
+        # Enable clicks explicitly, because sections are clickable by default only in the header that QTableView creates itself.
         self.setSectionsClickable(True)
         self.terms = TermPlaces(self.viewport(), self._remark_at)
 

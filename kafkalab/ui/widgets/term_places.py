@@ -100,7 +100,8 @@ class TermPlaces(QObject):
         key = id(_pane_of(self._widget)), term_id
         first = _FIRST_USES.get(key, self)
         if first is not self and isValid(first) and term_id in first.dotted and first._widget.isVisible():
-            # Diagrams take priority over labels, because a cached image must not depend on which widget was painted first.
+            # If a diagram and a label both contain the term, underline it in the diagram. Otherwise, the diagram's cached image would
+            # depend on which widget was painted first.
             if not self.is_diagram:
                 return False
             if not first.is_diagram:

@@ -28,7 +28,7 @@ class Copier:
             settings |= {"transactional.id": spec.name, "transaction.timeout.ms": TRANSACTION_TIMEOUT_MS}
         self._producer = Producer(settings)
         if self.is_transactional:
-            # Before the consumer fetches the group's offsets, abort any transaction that a previous instance left open when it crashed.
+            # Abort any transaction that a crashed instance left open. This must happen before the consumer fetches the group's offsets.
             self._producer.init_transactions()
 
     def copy(self, message: Message) -> None:

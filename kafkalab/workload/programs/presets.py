@@ -58,8 +58,8 @@ def _group_of(specs: Collection[ProgramSpec]) -> str:
 
 
 _SAMPLE_WRITING: Final = {
-    # The producer flushes each burst before linger.ms expires, because librdkafka busy-waits during the last millisecond of the linger
-    # time.
+    # The producer flushes after each burst instead of waiting for linger.ms to expire, because librdkafka busy-waits during the last
+    # millisecond of the linger time.
     "linger.ms": "50",
     "batch.size": "1000000",
     "queue.buffering.max.kbytes": "10240",

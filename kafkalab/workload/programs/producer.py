@@ -161,7 +161,7 @@ class RunningProducer(RunningProgram):
 
 
 def _close(producer: Producer) -> None:
-    with suppress(KafkaException):  # A producer that has failed raises the same error again here.
+    with suppress(KafkaException):  # Ignore errors, because a producer that has already failed raises the same error again here.
         producer.purge()
         producer.flush(1.0)
     producer.close()

@@ -44,7 +44,7 @@ class ProgramStatus:
     state: ProgramState
     failure: str
     report: ProgramReport
-    history: tuple[ProgramReport, ...]  # this run's recent statistics, oldest first, without record lists
+    history: tuple[ProgramReport, ...]  # recent statistics from this run, oldest first; the lists of recent records are omitted
 
     @property
     def is_alive(self) -> bool:

@@ -23,7 +23,7 @@ class PartitionReport(NamedTuple):
     partition: int
     leader: int  # according to the client's metadata; -1 if none
     done: int  # number of records delivered or consumed
-    lag: int = -1  # records that a consumer has not handled yet; -1: unknown
+    lag: int = -1  # number of records that a consumer has not processed yet; -1 if unknown
     uncommitted: int = 0  # records that a consumer has handled since its last commit
 
 
@@ -48,7 +48,7 @@ class ProgramReport:
     batched_bytes: int = 0
     all_batches: int = 0  # number of batches sent since the client started
     all_batched_records: int = 0
-    handed_over: int = 0  # records that a producer has passed to the client library or abandoned
+    handed_over: int = 0  # number of records that a producer has either passed to the client library or given up on
     partitions: tuple[PartitionReport, ...] = ()
     recent: tuple[RecentRecord, ...] = ()
 

@@ -78,7 +78,8 @@ class ProgramRoster:
     def start(self, program: ClientProgram) -> None:
         """Schedule a client to start."""
         with self._lock:
-            # A dialog or a keyboard shortcut can still call this while the cluster is shutting down.
+            # Check whether the roster is closed, because a dialog or a keyboard shortcut can still call this method while the cluster is
+            # shutting down.
             if not self.closed.is_set() and program not in self._due:
                 self._due.append(program)
         self._on_command()

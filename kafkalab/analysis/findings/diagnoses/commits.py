@@ -48,7 +48,7 @@ class NeverCommits(ClientDiagnosis):
     apis = (ApiKey.FETCH, *_COMMITS)
     reads_ruled = True
     COMMITS_WITHIN_MS: Final = 15_000
-    """Three times the usual auto-commit interval."""
+    """How long a consumer may go without committing. The value is three times the usual auto-commit interval."""
     AUTO_COMMIT_MS: Final = 7_000
     """The usual auto-commit interval, plus a margin. A process that exits sooner may not have had a chance to commit."""
 
@@ -65,7 +65,7 @@ class NeverCommits(ClientDiagnosis):
                 self.resolve(client, group)
         elif not row.is_idle:
             for member in self.cluster.members.of_client(seen.client, seen.at_ms - EVENT_EARLY_MS):
-                # Kafka Streams commits automatically every 30 s.
+                # Assume that Kafka Streams applications commit, because the library does so automatically every 30 s.
                 commits = member.group in self._committing or self.cluster.is_streams_application(member.group)
                 if not commits and (seen.client, member.group) not in self._sent:
                     for part in seen.partitions:
@@ -225,8 +225,8 @@ class CommitsBackwards(ClientDiagnosis):
                 )
 
     def on_event(self, event: Event) -> None:
-        # Tools and the app can change the offsets of an empty group, and the app's requests are not captured.
-        # Store the event's timestamp, because the event may be processed before the requests that preceded it.
+        # Ignore earlier commits once a group is empty. Tools and the KafkaLab app can then change its offsets, and the app's requests are
+        # not captured. Store the event's timestamp, because the event may be processed before the requests that preceded it.
         if isinstance(event, GroupStateChanged) and event.new_state in ("Empty", "Dead"):
             self._void_ms["group", event.group_id] = event.at_ms + EVENT_EARLY_MS
         elif isinstance(event, TopicDeleted):
@@ -284,7 +284,8 @@ class AssignedTwice(ClientDiagnosis):
             self._commits[key] = (source, commit)
             if other == source or other.connection not in self.cluster.connections:
                 continue
-            # A consumer that takes over at the committed offset is not reported, even if its predecessor had fetched further.
+            # Compare at the lower of the two committed offsets. This avoids reporting a consumer that takes over at the committed offset,
+            # even if its predecessor had fetched further.
             end = min(before.offset, commit.offset)
             readers, other_readers = self._readers(source, part, end), self._readers(other, part, end)
             if readers and other_readers and len(readers | other_readers) > 1:

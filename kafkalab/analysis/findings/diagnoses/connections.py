@@ -24,7 +24,7 @@ from kafkalab.engine.telemetry.levels import ConnectionKey, ConnectionLevel, Par
 from kafkalab.engine.telemetry.ring import ClosingCause
 
 AFTERMATH_MS: Final = 10_000
-"""The grace period after a fault, during which even healthy clients reconnect and request metadata as often as they can."""
+"""The grace period after a fault, during which even healthy clients reconnect and request metadata very frequently."""
 
 
 def _level_of(cluster: ClusterMirror, connection: ConnectionId) -> ConnectionLevel | None:
@@ -208,7 +208,8 @@ class LeakedConnections(ClientDiagnosis):
     def _judge(self, family: Client, connections: dict[ConnectionId, _Open]) -> None:
         idle = [connection for connection, usage in connections.items() if self._is_idle(connection, usage)]
         node_id, count = max(Counter(connection[0] for connection in idle).items(), key=lambda item: item[1], default=(-1, 0))
-        # While a leak is in progress, the newest leaked connections are not yet old enough to count as idle.
+        # Count a connection as busy only if it is still in use long after it was opened. Newly leaked connections are not yet old enough to
+        # count as idle, but must not count as busy.
         busy = sum(
             usage.used_ms - usage.opened_ms >= self.IDLE_MS and self.cluster.now_ms - usage.used_ms < self.IDLE_MS
             for usage in connections.values()
@@ -326,7 +327,8 @@ class ThrottledClient(ClientDiagnosis):
         self._bursts = Bursts()
 
     def on_request(self, seen: Seen) -> None:
-        # With acks=0, there is no response to carry the throttle time, but the broker still delays the next request.
+        # With acks=0, there is no response that contains the throttle time. The broker still delays the next request, so use that delay
+        # instead.
         throttle_ms = round(seen.row.timing.throttled_ms) if seen.response is None else seen.response.throttle_time
         if throttle_ms <= 0:
             return

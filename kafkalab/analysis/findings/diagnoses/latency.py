@@ -60,7 +60,7 @@ class SlowFetch(ClientDiagnosis):
 @dataclass(slots=True)
 class _Sender:
     free_ms: float = 0.0
-    """When the producer last finished waiting for a broker."""
+    """The time at which the producer last finished waiting for a broker."""
     late_batches: int = 0
     pauses_ms: deque[float] = field(default_factory=lambda: deque(maxlen=5))
     """The producer's idle time before each request in the latest series of single-record Produce requests."""
@@ -100,7 +100,7 @@ class SlowSend(ClientDiagnosis):
     def _check_timestamps(self, seen: Seen, sender: _Sender) -> None:
         instance = self.cluster.applications.client_of(seen).instance
         created_ms = min((part.batches[0].header.base_timestamp for part in seen.partitions if part.batches), default=0)
-        # Record timestamps say nothing about send delays if they are event times or were copied from consumed records.
+        # Ignore record timestamps that are event times or were copied from consumed records, because they do not indicate a send delay.
         if created_ms < instance.started_ms - DELAY_MS_MIN or "fetched" in instance.milestones:
             return
         delay_ms = seen.at_ms - max(created_ms, sender.free_ms)

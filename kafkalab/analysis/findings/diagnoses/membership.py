@@ -183,7 +183,7 @@ class MissedHeartbeats(_Removal):
 
     def review(self) -> None:
         """Report a disconnected member that blocks a rebalance. Do not wait for the member's session to expire, because a short-lived
-        application would have exited by then.
+        application will have exited by then.
         """
         cluster = self.cluster
         for name, group in cluster.groups.items():
@@ -203,7 +203,9 @@ class MissedHeartbeats(_Removal):
                 continue
             is_connected, is_calm = member.connection in self.cluster.connections, self.cluster.calm_ms > step.silent_ms
             if not is_connected and self.cluster.calm_ms < self.cluster.now_ms - member.heard_ms:
-                continue  # After losing their coordinator, KafkaJS and kafka-go rejoin with a new member id and let the old id expire.
+                # Do not report a member that disconnected during a fault. After losing their coordinator, KafkaJS and kafka-go rejoin with
+                # a new member id and let the old id expire.
+                continue
             if is_connected and is_calm and member.must_rejoin:
                 self._report_no_rejoin(member)
                 continue
@@ -215,7 +217,7 @@ class MissedHeartbeats(_Removal):
                         "KafkaJS sends no heartbeats while a handler runs. Call heartbeat() in it, or increase {setting}."
                     )
             elif member.instance_id is not None:
-                continue  # This member is expected to close without leaving the group.
+                continue  # Static members are expected to close without leaving the group.
             else:
                 text = translatable("{client} disconnected without leaving group {group}, so its partitions were not consumed for {span}.")
                 advice = _CLOSE
@@ -293,7 +295,8 @@ class RebalanceLoop(ClientDiagnosis):
         text = translatable("Group {group} has rebalanced {times} times in {span}. Most recent cause: {cause}.").format(
             group=name, times=len(settled), span=seconds(now_ms - settled[0].at_ms), cause=self._causes.get(name, event.cause)
         )
-        # Attribute the finding to the client that has used the most member ids. The attribution does not change later.
+        # Attribute the finding to the client that has used the most member ids. If the group already has an active finding, keep that
+        # finding's client.
         members = [
             member for member in self.cluster.members.values() if member.group == name and member.heard_ms >= now_ms - self.WINDOW_MS
         ]
@@ -303,7 +306,7 @@ class RebalanceLoop(ClientDiagnosis):
             if sum(member.gone_ms <= now_ms for member in members) >= self.RETURNS_MIN // 2:
                 self.report(client, text, subject=name, group=name, proof=proof)
                 continue
-            # kafka-python 3.0 can keep rejoining on its own for a while, so this does not warrant a warning.
+            # kafka-python 3.0 sometimes rejoins repeatedly without any application error, so report a hint instead of a warning.
             advice = (
                 translatable("kafka-python rejoins the group if a rebalance completes between polls. Pass a longer timeout to poll().")
                 if self.cluster.library(client) == KAFKA_PYTHON
@@ -334,7 +337,7 @@ class SameInstanceId(ClientDiagnosis):
             for member_id, member in members
             if (member.group, member.instance_id) == (group, instance) and member_id != request.member_id
         ]
-        # The other member's JoinGroup request may still be waiting for its response.
+        # The other member may not be known yet, because its JoinGroup request may still be waiting for a response.
         other = twins[-1].client if twins and str(twins[-1].client) != str(seen.client) else translatable("another member")
         text = translatable(
             "{client} received {error} from group {group} because {other} joined with the same instance id, {instance}."
@@ -397,8 +400,8 @@ class GroupIdReused(ClientDiagnosis):
         for name, group in self.cluster.groups.items():
             if group.state != "Stable":
                 continue
-            # If the process id is unknown, the client id is used as the application name, so instances of one application may have
-            # different names.
+            # Consider only members with a known process id. For other members, the client id is used as the application name, so instances
+            # of one application may have different names.
             local = {state.instance: member for state, member in self.cluster.members_of(group) if state.instance.isdigit()}
             members = sorted(
                 (member for member in local.values() if member.connection in self.cluster.connections), key=lambda member: member.joined_ms

@@ -29,7 +29,7 @@ class _Succession:
 
 
 class ClientPerTask(ClientDiagnosis):
-    """Detects a process that keeps moving the same work to a new connection, whether or not it closes the old connections."""
+    """Detects a process that keeps opening new connections for the same kind of request, whether or not it closes the old connections."""
 
     kind = "client-per-task"
     title = translatable("New client per task")
@@ -52,10 +52,11 @@ class ClientPerTask(ClientDiagnosis):
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row
-        # Without a process id, separate runs of a script look like one process that creates many clients.
+        # Skip clients whose process id is unknown. Otherwise, separate runs of a script would look like one process that creates many
+        # clients.
         if not row.instance.isdigit() or row.error_code or not row.is_delivered or self.cluster.calm_ms < AFTERMATH_MS:
             return
-        # kafka-go opens a connection for each partition.
+        # kafka-go opens a connection for each partition, so track each of its partitions separately.
         partitions = tuple(part.partition for part in seen.partitions) if self.cluster.library(seen.client) == KAFKA_GO else ()
         key = (row.application, row.instance, row.node_id, row.api_key, row.topics, partitions)
         succession = self._successions.setdefault(key, _Succession(seen.client))

@@ -61,7 +61,8 @@ class ProducerPerRecord(ClientDiagnosis):
             key = family, topic
             node_id, closed_ms = self._last_closed.get(key, (row.node_id, 0.0))
             self._last_closed[key] = (row.node_id, row.arrived_ms)
-            # Overlapping connections to different nodes may belong to a single producer, which connects to each leader.
+            # Ignore overlapping connections to different nodes. They may belong to a single producer, which connects to each partition
+            # leader.
             if node_id != row.node_id and row.connection.opened_ms < closed_ms:
                 return
             burst = self._bursts.add(key, seen, self.WINDOW_MS)
@@ -209,7 +210,7 @@ class DuplicatesByRetry(ClientDiagnosis):
             ),
             " ",
         )
-        # Idempotence is off by default in librdkafka and aiokafka, so a failover alone does not warrant a warning.
+        # Idempotence is off by default in librdkafka and aiokafka, so report only a hint if the retries were caused by a failover.
         severity = self.graded(client, part.topic, is_warning=first.is_certain and retry.is_certain and not first.is_excused)
         self.report(client, text, subject=part.topic, topic=part.topic, proof=[first.request, retry.request], severity=severity)
 
@@ -309,7 +310,7 @@ class FencedByTwin(ClientDiagnosis):
                     "transactional id, {name}, and was assigned epoch {newer}."
                 ).format(client=seen.client, error=row.error, epoch=epoch, twin=twin.client, name=name, newer=twin.epoch)
                 self.report(seen.client, text, subject=name, proof=[twin.request, seen.id])
-        # A producer that bumps its own epoch includes its producer id in the request.
+        # Only a request without a producer id indicates a new producer. An existing producer includes its id when it bumps its own epoch.
         elif row.api_key == ApiKey.INIT_PRODUCER_ID and not row.error_code and seen.response is not None and _producer_of(seen)[0] < 0:
             self._starts[name] = _ProducerStart(seen.client, seen.response.producer_id, seen.response.producer_epoch, seen.id)
 

@@ -126,7 +126,8 @@ class NoProgress(_ProgressDiagnosis):
         progress, inspection = self._main_suspect(reading, stalled)
         odd, stalled_ms = inspection.odd, self._stalled_ms(reading, progress)
         is_at_odd_record = odd is not None and odd.offset == progress.committed
-        # A slow consumer works through one partition's records while its other partitions wait.
+        # Check for progress in any partition, because a slow consumer may be processing one partition's records while its other partitions
+        # wait.
         is_busy = self.cluster.now_ms - progress.client.instance.advanced_ms < min(stalled_ms, self.STALL_MS) / 2
         if is_busy:
             is_stuck = is_at_odd_record and stalled_ms >= self.STALL_MS
@@ -226,7 +227,8 @@ class LagAtExit(_ProgressDiagnosis):
 
     def _examine(self, reading: Reading, committed: list[Progress]) -> None:
         stalled = [progress for progress in committed if self._stalled_ms(reading, progress) >= self.STALL_MS]
-        # A consumer that is killed while it processes the latest record also leaves a lag of one.
+        # Require the consumer to have stalled or left the group. A consumer that is killed while processing the latest record also leaves a
+        # lag of one, but its commits are not off by one.
         has_finished = bool(stalled) or all(progress.session is not None and progress.session.has_left for progress in committed)
         is_off_by_one = has_finished and all(map(_is_off_by_one, committed))
         if not stalled and not is_off_by_one:
@@ -340,7 +342,7 @@ class SameRecordsEachStart(_ProgressDiagnosis):
                     alike[pattern, reading.topic, progress.partition, progress.first_offset].append((reading, progress))
         for (pattern, topic, _, _), runs in alike.items():
             instances = sorted({progress.client.instance for _, progress in runs}, key=lambda instance: instance.started_ms)
-            # Concurrent instances use separate groups on purpose, so that each instance receives every record.
+            # Do not report concurrent instances. They use separate groups on purpose, so that each instance receives every record.
             if len(instances) < 2 or any(run.ended_ms is None or run.ended_ms > later.started_ms for run, later in pairwise(instances)):
                 continue
             client = client_key(min(runs, key=lambda run: run[1].delivered_ms)[1].client)

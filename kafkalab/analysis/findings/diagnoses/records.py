@@ -106,7 +106,7 @@ class HotPartition(ClientDiagnosis):
 
     def review(self) -> None:
         for topic, spread in list(self._spreads.items()):
-            # A fault can skew the distribution, because leaderless partitions receive no records.
+            # Ignore periods that include a fault. A fault can skew the distribution, because leaderless partitions receive no records.
             if self.cluster.calm_ms < self.cluster.now_ms - spread.since_ms:
                 del self._spreads[topic]
             elif self.cluster.now_ms - spread.written_ms <= self.LEVELS_LATE_MS:
@@ -198,7 +198,7 @@ class KeyInTwoPartitions(ClientDiagnosis):
         reported = set()
         for part, key in seen.keys:
             topic = self.cluster.topics.get(part.topic)
-            # librdkafka spreads records with an empty key across partitions.
+            # Skip empty keys, because librdkafka spreads records with an empty key across partitions.
             if not key or len(key) > self.KEY_BYTES_MAX or topic is None or topic.partitions == 1 or part.topic in self._chosen_by_hand:
                 continue
             before = self._placed.get((part.topic, key))

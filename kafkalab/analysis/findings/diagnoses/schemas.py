@@ -1,4 +1,4 @@
-"""Diagnoses problems with the schema registry. No record is inspected while the registry is off."""
+"""Diagnoses problems with the schema registry. Records are not inspected while the registry is disabled."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class _Written(NamedTuple):
 
 def _written(seen: Seen) -> Iterator[_Written]:
     for (topic, partition, offset), pairs in groupby(seen.records, lambda pair: (pair[0].topic, pair[0].partition, pair[0].offset)):
-        # Kafka Streams wraps the serialized data in some of its internal topics.
+        # Skip the Kafka Streams internal topics in which the serialized data is wrapped in another format.
         if not topic.endswith(_STREAMS_TOPICS) and not any(name in topic.lower() for name in _STREAMS_JOIN_TOPICS):
             yield _Written(topic, partition, offset, [record for _, record in pairs if not (record.headers and _is_exempt(record))])
 
@@ -147,7 +147,7 @@ class UnknownSchemaId(ClientDiagnosis):
         text = translatable("{client} requested the schema with ID {id}, which is not in the registry.").format(
             client=client, id=event.schema_id
         )
-        # A request from a tool such as curl does not mean that any record has this id.
+        # Show a warning only for Kafka clients. A lookup by a tool such as curl does not mean that any record has this schema id.
         is_kafka_client = any(other.application == client.application for other in self.cluster.clients())
         severity = self.graded(client, event.subject, is_warning=is_kafka_client)
         self.report(client, text, subject=event.subject, topic=topic, severity=severity)

@@ -59,7 +59,9 @@ class NeverSent(_RunDiagnosis):
     """
     WINDOW_MS: Final = 10_000
     LOOKUPS_MIN: Final = 5
-    """A producer that repeats a successful lookup this often is waiting for something that the metadata does not contain."""
+    """The number of repeated successful lookups after which a producer is assumed to be waiting for something that is missing from the
+    metadata.
+    """
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
@@ -126,7 +128,7 @@ class NeverFetched(_RunDiagnosis):
     def _is_fetching(self, instance: Instance) -> bool:
         """Whether telemetry shows that the instance is fetching.
 
-        Sampled requests are not enough, because a Fetch request is sampled only after its long poll has ended.
+        The sampled requests cannot show this reliably, because a Fetch request is sampled only after its long poll has ended.
         """
         levels = (self.cluster.view.get(ConnectionKey(node_id, number)) for node_id, _, number in instance.connections)
         return any(name in _FETCH_NAMES for level in levels if level is not None for name, _, _ in level.apis)
@@ -152,7 +154,7 @@ class NeverFetched(_RunDiagnosis):
         elif session is not None and instance.has_exited and self._quit_while_joining(instance, session):
             text = translatable("{client} exited after {span}, before it had finished joining group {group}.")
         elif instance.apis <= SETUP_APIS and not instance.has_exited and group not in instance.application.assignments:
-            # Short-lived consumers are not reported, because tools create them just to list topics.
+            # Report only consumers that are still running, because tools create short-lived consumers just to list topics.
             text = translatable("{client} looked up group {group}, but did not join it within {span}.")
         else:
             return
@@ -197,7 +199,7 @@ class UnreadRecords(_RunDiagnosis):
             advice = translatable("To read existing records, seek to the earliest offset, or see {setting}.")
             self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_proof(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
-            # Several libraries read partition 0 by default. Reading any other partition is probably deliberate.
+            # Report only partition 0, which several libraries read by default. Reading any other single partition is probably deliberate.
             text = translatable("{client} read only partition 0 of {topic}, which has {count} partitions. Other partitions have records.")
             self.report(client, text.format(client=client, topic=topic, count=count), subject=topic, topic=topic, proof=_proof(consumer))
         else:

@@ -44,7 +44,7 @@ class NoPartitions(ClientDiagnosis):
                 continue
             members = list(self.cluster.members_of(group))
             if all(state.client_id in DEMO_APPLICATIONS for state, _ in members):
-                continue  # The demo traffic has an idle consumer on purpose.
+                continue  # The demo traffic intentionally includes an idle consumer, so do not report it.
             idle = {member.client: member for state, member in members if not state.assignment and not state.target}
             for client in {member.client for _, member in members} - idle.keys():
                 self.resolve(client, name)
@@ -103,7 +103,7 @@ class UnknownTopic(ClientDiagnosis):
         connected = self.cluster.clients() if self._missing else set()
         for (client, topic), missing in list(self._missing.items()):
             group = self._groups.get(client)
-            # The coordinator of a streams group creates the internal topics and reports missing source topics itself.
+            # Skip members of streams groups, because their coordinator creates the internal topics and reports missing source topics.
             if topic in self.cluster.topics or any(member.protocol == "streams" for member in self.cluster.members.of_client(client, 0)):
                 self.resolve(client, topic)
             elif group is not None and (not missing.may_be_created or self.cluster.now_ms - missing.first_ms >= self.CREATION_MS):
@@ -186,7 +186,8 @@ class AddressNotReached(ClientDiagnosis):
                     address=referral.address,
                     span=seconds(waited_ms),
                 )
-                # An idle producer may also stay on its bootstrap connection. A healthy consumer always connects to its coordinator.
+                # Report only a hint if the client has no group, because an idle producer may also stay on its bootstrap connection. A
+                # healthy consumer always connects to its coordinator.
                 self.report(client, text, group=referral.group, proof=[referral.request], severity=None if referral.group else "hint")
 
 

@@ -106,7 +106,7 @@ def _limits_of(entity: QuotaEntityKey) -> Mapping[str, tuple[int, str] | None]:
 
 
 def _is_address(text: str) -> bool:
-    # Host names are not resolved, so that the controller never waits for a name server.
+    # Accept only "localhost" and IP addresses. Resolving other host names would block the controller on DNS.
     if text == "localhost":
         return True
     try:

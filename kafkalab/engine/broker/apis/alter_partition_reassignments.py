@@ -35,7 +35,7 @@ def handle(
     services: ControllerServices, ctx: RequestContext[AlterPartitionReassignmentsResponse.Body], request: AlterPartitionReassignmentsRequest
 ) -> None:
     """Handle the request. Each partition succeeds or fails independently."""
-    # A request without topics has nothing to wait for, so it has no deadline.
+    # Do not apply the timeout to a request without topics, because it has no work to wait for.
     services.submit(ctx, request, _plan, error_response, timeout_ms=request.timeout if request.topics else None)
 
 

@@ -64,7 +64,7 @@ def handle(services: Services, ctx: RequestContext, request: ApiVersionsRequest)
     ]
     levels = dict(services.image.features)
     if services.raft.kraft_version > 0:
-        # The kraft.version level is stored in a control record, which is not part of the metadata image.
+        # Add kraft.version separately. Its level is stored in a control record, which is not part of the metadata image.
         levels[KRAFT_VERSION_FEATURE] = services.raft.kraft_version
     finalized: list[ApiVersionsResponse.FinalizedFeature.Body] = [
         {"name": name, "max_version_level": level, "min_version_level": level} for name, level in sorted(levels.items())

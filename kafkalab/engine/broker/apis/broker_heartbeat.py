@@ -80,7 +80,8 @@ def _cordon(controller: QuorumController, broker: BrokerRegistration, directorie
 def _answer(
     controller: QuorumController, broker: BrokerRegistration, session: BrokerSession, request: BrokerHeartbeatRequest
 ) -> Plan[BrokerHeartbeatResponse.Body]:
-    # A broker in ZooKeeper mode has no metadata offset. The controller pushes the metadata once the broker is unfenced.
+    # A broker in ZooKeeper mode has no metadata offset, so it always counts as caught up. The controller pushes the metadata once the
+    # broker is unfenced.
     registered_at = controller.image.broker_record_offset(broker.broker_id)
     is_caught_up = broker.is_migrating_zk_broker or request.current_metadata_offset >= registered_at
     if broker.fenced:

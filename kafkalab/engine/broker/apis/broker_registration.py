@@ -43,7 +43,9 @@ authorize = on_cluster(AclOperation.CLUSTER_ACTION)
 
 
 def handle(services: ControllerServices, ctx: RequestContext[BrokerRegistrationResponse.Body], request: BrokerRegistrationRequest) -> None:
-    """Register a broker that has started or is reporting its directories again. The checks run in the same order as in Kafka."""
+    """Register a broker that has just started, or that is re-registering to report its log directories. The checks run in the same order as
+    in Kafka.
+    """
     services.submit(ctx, request, _plan, error_response)
 
 

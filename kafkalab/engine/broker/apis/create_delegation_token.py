@@ -69,8 +69,8 @@ def _check_principals(ctx: RequestContext, owner: Principal, renewers: list[Prin
         and not ctx.access.allows(AclOperation.CREATE_TOKENS, ResourceType.USER, str(owner))
     ):
         raise ApiError(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED)
-    # The owner must also be a User principal. A token always authenticates as User:<owner name>, even if the ACL check used another
-    # principal type.
+    # Both the owner and the renewers must be User principals. A token always authenticates as User:<owner name>, even if the ACL check used
+    # another principal type.
     if any(principal.type != USER for principal in (owner, *renewers)):
         raise ApiError(Errors.INVALID_PRINCIPAL_TYPE)
     if any(len(str(principal).encode()) > tokens.PRINCIPAL_BYTES_MAX for principal in (owner, ctx.principal, *renewers)):

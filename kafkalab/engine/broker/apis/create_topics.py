@@ -69,7 +69,7 @@ def _report_refusals(services: ControllerServices, body: CreateTopicsResponse.Bo
     at_ms = services.clock.wall_ms()
     for row in body["topics"]:
         error = Errors.of(row["error_code"])
-        # After NOT_CONTROLLER, the broker retries with the next controller.
+        # Do not report NOT_CONTROLLER as a failure, because the broker retries with the next controller.
         if error not in (Errors.NONE, Errors.NOT_CONTROLLER):
             cause = row["error_message"] or ""
             services.sink.emit(TopicCreationFailed(at_ms=at_ms, node_id=services.node_id, topic=row["name"], cause=cause, error=error.name))

@@ -37,7 +37,7 @@ def handle(services: BrokerServices, ctx: RequestContext[DeleteGroupsResponse.Bo
                 services.share_state, group_id, None, lambda error, errors: answer(max([error, *errors.values()], key=bool))
             )
         except ApiError as refusal:
-            # Other errors are reported later, when the group itself is deleted.
+            # Return only COORDINATOR_LOAD_IN_PROGRESS here. Other errors are reported later, when the group itself is deleted.
             answer(refusal.error if refusal.error is Errors.COORDINATOR_LOAD_IN_PROGRESS else Errors.NONE)
 
     def delete(errors: dict[str, Errors]) -> None:

@@ -27,7 +27,9 @@ if TYPE_CHECKING:
 QUOTA_ERROR_FROM: Final = 5
 
 authorize = in_handler
-"""Authorization is deferred to :func:`_refusal`, because a topic may be created while the request waits in the controller's queue."""
+"""Authorization is deferred until the request is dequeued; see :func:`_refusal`. A topic may be created while the request waits in the
+controller's queue.
+"""
 
 
 def handle(services: ControllerServices, ctx: RequestContext[DeleteTopicsResponse.Body], request: DeleteTopicsRequest) -> None:

@@ -171,7 +171,7 @@ def _partition(
     if version == 0 and offline and not error:
         error = Errors.REPLICA_NOT_AVAILABLE
     if version == 0:
-        # Clients that use version 0 assume that every listed replica is reachable.
+        # Omit unreachable replicas, because clients that use version 0 assume that every listed replica is reachable.
         replicas = tuple(broker_id for broker_id in replicas if broker_id in reachable)
         isr = tuple(broker_id for broker_id in isr if broker_id in reachable)
     return {

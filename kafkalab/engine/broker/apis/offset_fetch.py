@@ -36,7 +36,9 @@ TOPIC_IDS_FROM: Final = 10
 
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
 _SEEN_BY_FETCHERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
-"""Older consumers do not expect COORDINATOR_NOT_AVAILABLE from this API. NOT_COORDINATOR makes them rediscover the coordinator."""
+"""Older consumers do not expect COORDINATOR_NOT_AVAILABLE from this API, so it is replaced with NOT_COORDINATOR, which makes them
+rediscover the coordinator.
+"""
 
 
 def authorize(access: Access, request: OffsetFetchRequest) -> None:
@@ -183,7 +185,7 @@ def _topic(
             continue
         value = offsets.get(TopicPartition(name, index))
         if value is not None and topic_id is not None and value.topic_id not in (None, topic_id):
-            # The offset belongs to a deleted topic with the same name.
+            # Ignore the offset, because it belongs to a deleted topic with the same name.
             value = None
         partitions.append(_partition(index, value))
     return {"topic_id": topic_id, "name": "" if by_id else name or "", "partitions": partitions}

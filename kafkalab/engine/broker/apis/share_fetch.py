@@ -44,7 +44,7 @@ def handle(services: BrokerServices, ctx: RequestContext[ShareFetchResponse.Body
     elif (opened := _open(services, ctx, request, group_id, member_id)) is not None:
         session = opened
     else:
-        # Delay the error, because the client retries immediately.
+        # Delay the error response to avoid a busy loop, because the client retries immediately.
         full = error_response(
             request,
             Errors.SHARE_SESSION_LIMIT_REACHED,

@@ -96,7 +96,7 @@ def _plan(version: int, controller: QuorumController, request: UpdateFeaturesReq
     if request.validate_only:
         return Plan(response=response)
     for raise_level in raises:
-        # Deferred until every other update has been validated.
+        # The kraft.version upgrade is deferred until all other updates have been validated.
         raise_level()
     return Plan(response=response, records=records, feature_levels={name: proposed[name] for name in updates})
 

@@ -53,7 +53,7 @@ class QuotaAccounts:
         found: dict[str, AppliedQuota] = {}
         for entity in _entities(user, client_id):
             for name, limit in self._image.client_quotas.get(entity, {}).items():
-                # The comparison also excludes NaN, which Kafka's controllers accept as a quota value.
+                # "limit > 0" also excludes NaN, which Kafka's controllers accept as a quota value.
                 if name not in found and limit > 0:
                     found[name] = AppliedQuota(name, limit, entity)
         return tuple(found.values())

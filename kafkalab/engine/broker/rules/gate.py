@@ -125,7 +125,7 @@ class RuleGate:
         try:
             request = InterceptedRequest(ctx, services, handle) if rules or (self._gaps and ctx.api_key is ApiKey.PRODUCE) else None
         except codec.DecodeError:
-            request = None  # The router will close the connection.
+            request = None  # Pass a malformed request on to the router, which will close the connection.
         if request is None:
             handle(ctx)
             return
@@ -151,7 +151,7 @@ class RuleGate:
     def _rules_for(self, ctx: RequestContext) -> dict[int, Rule]:
         """Return the active fault rules for the request's API and sender."""
         rules = self._live.get(ctx.api_key)
-        # The forwarding broker has already checked a forwarded request against the fault rules.
+        # Skip forwarded requests, because the forwarding broker has already checked them against the fault rules.
         if (
             not rules
             or ctx.is_forwarded

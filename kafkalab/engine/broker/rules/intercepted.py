@@ -84,7 +84,7 @@ class InterceptedRequest:
         if not self._is_incremental:
             return listed
         if not (items := self._session_items):
-            return [RuleSubject()]  # The session is unknown, so the requested partitions are unknown too.
+            return [RuleSubject()]  # The fetch session is unknown, so the requested partitions cannot be determined.
         forgotten = subjects_of(ctx.api_key, {"topics": body["forgotten_topics_data"]}, image.topic_name)
         found = dict.fromkeys([*(RuleSubject(item.key[0] or None, item.key[1], topic_id=item.topic_id) for item in items), *listed])
         return [subject for subject in found if subject.partition is not None and subject not in forgotten] or [RuleSubject()]
@@ -109,12 +109,12 @@ class InterceptedRequest:
             api_key, error = self.ctx.api_key, Errors[rule.error]
             if api_key in BY_ROWS and not is_request_level(api_key, error):
                 return [subject for subject in subjects if subject != RuleSubject()]
-            # Some old response versions have no error code field.
+            # The rule matches only if the response can carry the error. Some old response versions have no error code field.
             return subjects if find_errors(api_key, self.ctx.version, self._error_response(error)) else []
         if effect is Effect.DROP_RESPONSE and self.body.get("acks") == 0:
             return []
         if effect is Effect.EXPIRE and self.body.get("member_epoch", 1) <= 0:
-            return []  # The member is joining or leaving.
+            return []  # A member that is joining or leaving has no session to expire.
         return subjects
 
     # --- what can be done ----------------------------------------------------------------------
@@ -190,7 +190,7 @@ class InterceptedRequest:
         elif (rest := without(self.body, subjects, self.services.image.topic_name)) is not None:
             self.handle_then(answer, rest)
         elif ctx.api_key is ApiKey.METADATA:
-            # The response still lists the brokers.
+            # Run the handler without topics, so that the response still lists the brokers.
             self.handle_then(answer, {**self.body, "topics": []})
         else:
             answer(None)
@@ -242,7 +242,7 @@ class InterceptedRequest:
 
 
 def _read(records: Any) -> bytes:
-    with suppress(OSError):  # The log may have been truncated since the fetch.
+    with suppress(OSError):  # The read can fail if the log has been truncated since the fetch.
         return records.read() if isinstance(records, FileRegion) else bytes(records or b"")
     return b""
 

@@ -47,7 +47,7 @@ for _chain in TOPIC_SYNONYMS.values():
     if len(_chain) > 1:
         for _synonym in _chain:
             _BROKER_SYNONYMS[_synonym.broker_name] = tuple(synonym.broker_name for synonym in _chain)
-# Kafka describes this config without its synonym.
+# Kafka omits this config's synonym from DescribeConfigs responses.
 _BROKER_SYNONYMS["log.flush.scheduler.interval.ms"] = ("log.flush.scheduler.interval.ms",)
 
 

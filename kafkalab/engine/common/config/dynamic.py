@@ -159,7 +159,7 @@ def _reconfiguration_complaint(old: BrokerConfig, new: BrokerConfig) -> str | No
 def _pool_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
     for name in _THREAD_POOLS:
         before, after = old.get_int(name), new.get_int(name)
-        # In Kafka 3.9, -1 means that the thread pool size is derived automatically.
+        # Skip the check if the current size is -1, which in Kafka 3.9 means that the thread pool size is derived automatically.
         if before in (after, -1):
             continue
         what = f"Dynamic thread count update validation failed for {name}={after}"

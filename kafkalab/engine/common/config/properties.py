@@ -77,7 +77,7 @@ def read_properties(path: Path) -> Iterator[Property]:
             encoding = encoding_of(file.peek(4))
             if encoding == "utf-8-sig":
                 file.read(len(codecs.BOM_UTF8))
-            # ISO-8859-1 maps each byte to one character, so each line can later be re-decoded individually.
+            # Read UTF-8 files as ISO-8859-1 first. It maps each byte to one character, so each line can later be re-decoded individually.
             by_line = encoding.startswith("utf-8")
             with io.TextIOWrapper(file, "iso-8859-1" if by_line else encoding, newline=None) as lines:
                 yield from _properties(lines, str(path), may_be_utf8=by_line)
@@ -156,5 +156,5 @@ def _unescape(text: str, source: str, line_number: int) -> str:
 
     if "\\" not in text:
         return text
-    # A character above U+FFFF is written as an escaped UTF-16 surrogate pair.
+    # Round-trip through UTF-16 to combine surrogate pairs, because a character above U+FFFF is written as two escapes.
     return _ESCAPE.sub(character, text).encode("utf-16-be", "surrogatepass").decode("utf-16-be", "surrogatepass")

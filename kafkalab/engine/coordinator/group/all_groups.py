@@ -33,7 +33,8 @@ class AllGroups:
         self._classic = classic
         self.with_epochs: Final = others
         for home in others:
-            # It is safe to search all group types, because a group manager never calls this function for its own group ids.
+            # This lookup searches every epoch-based group type, including the caller's. That is safe, because a group manager only calls it
+            # for group ids that it does not own.
             home.is_other_type = lambda group_id: self._with_epochs(group_id) is not None
 
     def __iter__(self) -> Iterator[Group]:

@@ -102,7 +102,7 @@ class ClassicGroup:
         self.members: dict[str, ClassicMember] = {}
         """The members in join order. The first member is the leader."""
         self.pending_join: set[str] = set()
-        """Member ids issued in MEMBER_ID_REQUIRED responses to clients that have not rejoined with them yet."""
+        """Member ids that were issued in MEMBER_ID_REQUIRED responses and have not been used in a JoinGroup request yet."""
         self.pending_sync: set[str] = set()
         """Members of this generation that have not sent a SyncGroup request yet."""
         self.new_member_added = False
@@ -221,7 +221,7 @@ class ClassicGroup:
         if self.is_empty:
             return self.state_timestamp
         if self.state is GroupState.STABLE and self.protocol_type == CONSUMER_PROTOCOL_TYPE and self.subscribed_topics is not None:
-            # An offset can expire only if the group no longer subscribes to its topic.
+            # In a stable consumer group, offsets can still expire, but only for topics that the group no longer subscribes to.
             return -1
         return None
 
@@ -375,8 +375,8 @@ class ClassicGroup:
             member.assignment = assignments.get(member.member_id, b"")
 
     def select_protocol(self) -> str:
-        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. In a tie, the protocol
-        that received a vote first wins.
+        """Select the group's protocol by vote. Each member votes for one of the protocols that all members support. Ties go to the protocol
+        that was voted for first.
         """
         candidates = self._common_protocols()
         votes = Counter(member.vote(candidates) for member in self.members.values())

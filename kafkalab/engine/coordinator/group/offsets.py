@@ -66,7 +66,8 @@ class GroupOffsets:
         self._telemetry.touch_offset(key.group, tp)
 
     def _record_held(self, key: RecordKey) -> None:
-        # Create the group, as a non-transactional commit would. Without a group, clients could not delete the pending offset.
+        # Create the group, as a non-transactional commit would. Otherwise clients could not delete the pending offset, because offset
+        # deletion requires an existing group.
         if isinstance(key, OffsetCommitKey):
             self._groups.ensure_exists(key.group)
 

@@ -8,9 +8,9 @@ request. Once the assignment is committed to the log, each member receives its o
 Pending requests are completed later through their callbacks. When this broker stops being the coordinator, the members find the new
 coordinator and rejoin.
 
-Only one record is persisted per generation, so the in-memory state runs ahead of the log: membership changes are applied in memory first
-and persisted with the next generation. Once the shard has loaded, a committed record only confirms that the assignment was stored or that
-the group was deleted.
+Only one record is persisted per generation, so the in-memory state can be newer than the log: membership changes are applied in memory
+first and persisted with the next generation. Once the shard has loaded, a committed record only confirms that the assignment was stored or
+that the group was deleted.
 """
 
 from __future__ import annotations
@@ -206,7 +206,7 @@ class ClassicGroups:
             result = self._join_new(caller, request, protocols, group, respond)
         elif member_id in group.pending_join:
             if request.group_instance_id is not None:
-                # Only dynamic members get pending ids, so this id cannot belong to a static member.
+                # Only dynamic members receive pending member ids, so reject a static member that sends one.
                 refuse_join(respond, Errors.UNKNOWN_MEMBER_ID, member_id)
             else:
                 result = self._add_member(caller, request, protocols, group, member_id, respond)
@@ -378,8 +378,8 @@ class ClassicGroups:
                         if caller.version >= SKIP_ASSIGNMENT_FROM:
                             body["skip_assignment"] = group.leader_id == new_id
                         else:
-                            # Report the leader's old member id. The rejoining member then does not consider itself the leader, and does not
-                            # compute a new assignment.
+                            # Return the leader's old member id, so that the rejoining member does not act as the leader and compute a new
+                            # assignment.
                             body["leader"] = leader_before or ""
                             body["members"] = ()
                         member.answer_join(body)

@@ -16,7 +16,7 @@ from kafkalab.engine.protocol.offsets_topic import OffsetCommitValue
 from kafkalab.engine.telemetry.events import OffsetMove
 
 SERIES_GAP_MS: Final = 60_000
-"""Consecutive commits count as periodic if they are at most this far apart."""
+"""The maximum interval between consecutive commits for them to count as a consumer's periodic commits."""
 SERIES_REPORTED_MAX: Final = 3
 SERIES_KEPT_MAX: Final = 1_000
 
@@ -25,7 +25,7 @@ class Resets:
     """Detects offset resets by tracking each group's recent commits from clients that are not members."""
 
     def __init__(self) -> None:
-        self._series: dict[str, tuple[float, int]] = {}  # group id -> (time of the last commit, number of commits in the series)
+        self._series: dict[str, tuple[float, int]] = {}  # group id -> (time of the last commit, number of consecutive periodic commits)
 
     def moves(
         self, commit: OffsetCommit, before: Mapping[TopicPartition, OffsetCommitValue], *, had_members: bool, now_ms: float

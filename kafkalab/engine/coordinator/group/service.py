@@ -80,7 +80,7 @@ class GroupCoordinator:
         self._config = config
         self._partition_count: int | None = None
         self._topics = GroupTopics()
-        self._resigned: list[GroupShard] = []  # shards closed since the last metadata image
+        self._resigned: list[GroupShard] = []  # shards closed since the last metadata update
 
         def make_shard(context: ShardContext) -> GroupShard:
             return GroupShard(
@@ -301,8 +301,8 @@ class GroupCoordinator:
         :raises ApiError: if this broker is not the group's coordinator, or the member's epoch is not current.
         """
         partition = self._partition_or_raise(group_id)
-        # Stable offset fetches and fetches with a member epoch need a fully loaded shard. A partly loaded shard could return an outdated
-        # offset, or fence a valid member.
+        # Offset fetches that require stable offsets or include a member epoch need a fully loaded shard. A partly loaded shard could return
+        # an outdated offset, or fence a valid member.
         needs_all = require_stable or member_epoch >= 0
         shard = self.runtime.active_shard(partition) if needs_all else self.runtime.readable_shard(partition)
         shard.all_groups.validate_fetch(group_id, member_id, member_epoch)

@@ -186,8 +186,8 @@ class GroupTelemetry:
                 took_ms=took_ms,
             )
         )
-        # Only groups need to be marked as changed here, because offsets were marked during log replay. Deleted offsets were marked too, in
-        # case the previous coordinator did not report their deletion.
+        # Mark only the groups as changed. Log replay has already marked every offset, including deleted offsets whose deletion the previous
+        # coordinator may not have reported.
         self._changed_groups.update(self._group_ids())
         if self._changed_groups or self._changed_offsets:
             self._arm()

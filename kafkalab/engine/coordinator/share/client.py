@@ -144,7 +144,8 @@ class ShareStateClient:
     def _answered(self, call: _StateCall, answer: StateAnswer) -> None:
         is_transient = answer.error in _TRANSIENT
         if answer.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
-            # Retry if the partition exists in this broker's metadata, because the coordinator's metadata may be lagging.
+            # The coordinator does not know the partition. Retry if it exists in this broker's metadata, because the coordinator's metadata
+            # may be out of date.
             topic = self._image.topic_by_id(call.key.topic_id)
             is_transient = topic is not None and call.key.partition in topic.partitions
         if is_transient and self._clock.now_ms() < call.gives_up_ms and not self._is_closed:

@@ -107,7 +107,7 @@ class ShareShard:
         if value is None:
             self._stored.pop(key, None)
             return
-        # A pruned log may start with update records that precede the key's first snapshot.
+        # Start from an empty state if the key is unknown. A pruned log may start with update records that precede the key's first snapshot.
         stored = self._stored.get(key) or self._stored.setdefault(key, _Stored(ShareState()))
         if isinstance(value, ShareSnapshotValue):
             batches = combine(value.state_batches, value.start_offset)

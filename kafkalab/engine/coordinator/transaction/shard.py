@@ -1,11 +1,11 @@
 """The transactional ids stored in one ``__transaction_state`` partition. The shard runs on the partition's leader.
 
-The state of a transactional id is its last committed record. While a newer record or the transaction markers are being written, requests
-for the id are rejected with CONCURRENT_TRANSACTIONS, and clients retry.
+The state of a transactional id is its last committed record. While a state change is being written (a new record or the transaction
+markers), requests for the id are rejected with CONCURRENT_TRANSACTIONS, and clients retry.
 
-Requests to add partitions are queued briefly instead, because they routinely arrive during these writes. A producer starts its next
-transaction as soon as the previous outcome is final, and the leaders of the partitions it writes to then all send AddPartitionsToTxn
-requests at the same time.
+Requests to add partitions are queued briefly instead, because they routinely arrive during these writes. This happens because a producer
+starts its next transaction as soon as the previous outcome is final. The leaders of all partitions that it writes to then send
+AddPartitionsToTxn requests at the same time.
 
 A transaction completes in two phases. First, a prepare record makes the outcome final, even across a coordinator failover. Then markers are
 written to all of the transaction's partitions, and a second record marks the transaction as complete.
@@ -330,8 +330,8 @@ class TransactionShard:
     ) -> Result:
         """Commit or abort a transaction without bumping the producer epoch.
 
-        Without an epoch bump, a retry looks the same as a new request. If no transaction is open, the request succeeds only if it asks for
-        the same outcome as the last transaction.
+        Without an epoch bump, a retry looks the same as a new request. If no transaction is open, the request is therefore treated as a
+        retry, and succeeds only if it asks for the same outcome as the last transaction.
         """
         value = self._current(transactional_id, producer)
         self._refuse_while_changing(transactional_id)
@@ -356,7 +356,7 @@ class TransactionShard:
             return None
 
         if self._is_pending(transactional_id):
-            # An earlier write timed out but may still be committed.
+            # An earlier write timed out but may still be committed, so try again later instead of writing a second record.
             retry_after(Errors.REQUEST_TIMED_OUT)
             return None
         return Result([self._record(transactional_id, transitions.complete(prepared, now_ms=self._clock.wall_ms()))], retry_after)

@@ -179,7 +179,8 @@ class BatchFilter:
                 if offset > latest:
                     chosen.append(number)
                 elif key is None:
-                    # Keyless records in the dirty section were already counted when that section was read.
+                    # Count only the keyless records in the clean section. Keyless records in the dirty section were already counted when
+                    # that section was read.
                     self._stats.records_without_key += offset < self._first_dirty_offset
                 else:
                     tagged = self._map.get(short_keys((key,))[0])

@@ -74,7 +74,8 @@ class LogCleaner:
     """Compacts logs whose ``cleanup.policy`` includes ``compact``. The cleaner runs between calls to :meth:`start` and :meth:`stop`.
 
     :param moving: the logs that are being copied to another log directory. These logs must not be compacted. The copy inherits the
-        original's first dirty offset, so records copied before a compaction would wrongly count as clean.
+        original's first dirty offset. If compaction advanced that offset, uncompacted records that were already copied would be treated as
+        clean.
     """
 
     def __init__(
@@ -215,7 +216,7 @@ class LogCleaner:
         if self.config.enabled:
             for log in [log for tp, log in self._logs.items() if self._may_touch(tp, log)]:
                 if dirtiest is None or log is not dirtiest.log:
-                    # The disk error has already been reported to the log manager.
+                    # Ignore disk errors, because they have already been reported to the log manager.
                     with contextlib.suppress(ApiError):
                         self._delete_old(log)
         if dirtiest is None:
@@ -378,7 +379,7 @@ class LogCleaner:
             if self._request is not None:
                 self._request.is_open = False
             self.on_state_changed(cleaning.log.topic_partition)
-            # Leftover files are removed at the next startup.
+            # Ignore errors, because any leftover files are removed at the next startup.
             with contextlib.suppress(OSError):
                 cleaning.discard()
 

@@ -6,8 +6,8 @@ from typing import Final
 
 SLICE_MS: Final = 1.0
 SLICE_MS_MAX: Final = 4.0
-"""The maximum time that the cleaner works between pauses. If a busy event loop makes a pause last longer than planned, the cleaner works
-longer afterwards, up to this limit.
+"""The maximum length of a compaction time slice. If a busy event loop makes a pause last longer than planned, the next slice is extended to
+compensate, up to this limit.
 """
 SLICE_BYTES_MAX: Final = 4 * 1024 * 1024
 BUSY_SHARE: Final = 0.5

@@ -7,8 +7,8 @@ offsets, sequence numbers and timestamps.
 Empty batches are removed, with two exceptions. A producer's last batch is kept because it holds the producer's sequence number. The last
 batch before the last stable offset is kept so that consumers can reach that offset.
 
-Tombstones and the markers of completed transactions are kept for ``delete.retention.ms`` after the first compaction that sees them. This
-deadline, the delete horizon, is stored in place of the batch's base timestamp (KIP-534).
+Tombstones and the markers of completed transactions are kept for ``delete.retention.ms`` after the first compaction that processes them.
+This deadline, the delete horizon, is stored in place of the batch's base timestamp (KIP-534).
 
 A compacted segment replaces the original only after its data and directory entry are synced. Otherwise a power failure could lose both the
 old file and the new file. Compaction is aborted if the log is truncated or segments are deleted in the meantime.
@@ -191,7 +191,7 @@ class Cleaning:
     def _clean_group(self, group: list[Segment], transactions: CleanedTransactions) -> Iterator[int | SyncFiles]:
         first = group[0]
         cleaned = Segment(self._storage, self.log.directory, first.base_offset, size=0, created_ms=first.created_ms, suffix=CLEANED_SUFFIX)
-        # An aborted compaction may have left files behind.
+        # Remove any files left behind by an aborted compaction.
         cleaned.remove_files()
         cleaned.file.truncate(0)
         self._cleaned = cleaned
@@ -210,7 +210,7 @@ class Cleaning:
                         validate(chunk, at, header)
                     for kept in self._filter.filter(chunk, at, header, transactions):
                         if kept is None:
-                            # Filtering a large batch is split across several steps.
+                            # Yield so that filtering a large batch is spread over several steps.
                             yield 0
                         else:
                             out.add(at, header, kept)

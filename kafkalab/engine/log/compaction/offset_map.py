@@ -71,8 +71,8 @@ class OffsetMap:
 
 
 class LatestOffsets:
-    """The offsets from an :class:`OffsetMap`, in sorted order. They tell the cleaner which records of a batch to keep, so it does not have
-    to read the keys again.
+    """The offsets from an :class:`OffsetMap`, in sorted order. The cleaner uses them to select the records to keep from a batch without
+    reading the keys again.
     """
 
     __slots__ = ("_buckets", "_sorted", "_sorted_number")

@@ -112,8 +112,8 @@ class DirLock:
             self._fd = -1
             raise DirLocked(directory, int(holder) if holder.isdecimal() else 0, holder_note)
         os.lseek(self._fd, 0, os.SEEK_SET)
-        # Other applications use the same lock file name. If another application created the file, lock the file without changing its
-        # contents.
+        # Unrelated applications may use the same lock file name. If another application created the file, lock the file without changing
+        # its contents.
         self._is_own = _HOLDER.fullmatch(os.read(self._fd, HOLDER_BYTES_MAX)) is not None and not self.path.is_symlink()
         if self._is_own:
             os.ftruncate(self._fd, 0)

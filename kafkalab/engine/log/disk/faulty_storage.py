@@ -144,7 +144,7 @@ class FaultyStorage(FileStorage):
         if self.faults.active:
             taken = self.faults.take(path, len(content))
             if taken < len(content):
-                # A full disk leaves a partially written temporary file.
+                # Leave a partially written temporary file behind, as a real full disk would.
                 Path(f"{path}.tmp").write_bytes(content[:taken])
                 raise disk_full(path)
         name = str(path)
@@ -249,7 +249,7 @@ class FaultyStorage(FileStorage):
         if inode == inode_now:
             # The file has not been replaced since the sync was requested.
             self._replaced.pop(path, None)
-        # The file may have been truncated during the sync.
+        # Do not record the synced size if the file was truncated below that size during the sync.
         if self._synced.get(path, size) < size <= size_now:
             self.note_synced(path, size)
 

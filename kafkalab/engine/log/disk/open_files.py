@@ -53,8 +53,8 @@ class OpenFilesBudget:
     def is_spent(self, holder: FileHolder) -> bool:
         """Whether a storage instance must close a file before it opens another.
 
-        Each instance has a guaranteed minimum: half of the open file limit, divided by the number of instances. This lets a node keep files
-        open even if it started late or has been idle.
+        Each instance has a guaranteed minimum: half of the open file limit, divided by the number of instances. This lets a node keep some
+        files open even if other nodes have used up the limit while it was stopped or idle.
         """
         holders = tuple(self._holders)
         share = self._files_max // (2 * max(1, len(holders)))

@@ -398,7 +398,7 @@ class FileStorage:
 
         def synced(error: OSError | None) -> None:
             # Rename the file on the event loop rather than in the worker thread, because the worker may still be running after the node has
-            # been killed and restarted.
+            # been killed and restarted, and must not replace the file at that point.
             if error is None:
                 try:
                     self.retry(os.replace, _temporary(path), path)

@@ -24,7 +24,9 @@ class _HeldAppend:
 
 
 class _BlockedLog:
-    """The state of a log whose appends are blocked. This state is kept until the log is unblocked and all queued appends have run."""
+    """The state of a log that is blocked from accepting appends. This state is kept until the log is unblocked and all queued appends have
+    run.
+    """
 
     __slots__ = ("reasons", "waiting")
 
@@ -85,7 +87,7 @@ class AppendGate:
             while shut is not None and shut.waiting and self._can_run(shut.waiting[0]):
                 held = shut.waiting[0]
                 # Keep the running append at the head of each log's queue until it finishes. Otherwise, any new appends that it triggers
-                # could overtake the appends that are already waiting.
+                # could run before the appends that are already waiting.
                 held.is_running = True
                 held.then()
                 for other in held.logs:

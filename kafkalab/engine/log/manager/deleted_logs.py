@@ -51,7 +51,7 @@ class DeletedLogs:
         """
         log = self._removing[0]
         if log.log_dir not in self._directories.failures:
-            # On error, the remaining files are removed at the next startup.
+            # Ignore errors, because any remaining files are removed at the next startup.
             with contextlib.suppress(ApiError):
                 log.delete()
         self._removing.popleft()

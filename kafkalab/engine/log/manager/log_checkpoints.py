@@ -1,8 +1,8 @@
 """Manages a broker's checkpoint files: recovery points, log start offsets, first dirty offsets and high watermarks.
 
-All writes are asynchronous, so a checkpointed offset may lag behind the log. It must never be ahead of the log, or recovery and the cleaner
-would skip records that they need to process. A truncation can leave a checkpointed offset too high. In that case, appends are blocked until
-the checkpoint has been rewritten.
+All writes are asynchronous, so a checkpointed offset may lag behind the log. A checkpointed offset must never be ahead of the log, or
+recovery and the cleaner would skip records that they need to process. A truncation can leave a checkpointed offset too high. In that case,
+appends are blocked until the checkpoint has been rewritten.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ class LogCheckpoints:
         try:
             return self._file(directory, CLEANER_OFFSET_FILE).read()
         except StorageError as error:
-            # The logs are treated as entirely dirty. This causes extra cleaner work but no data loss.
+            # Without a valid checkpoint, the logs are treated as entirely dirty. This causes extra cleaner work but no data loss.
             _log.warning("%s", error)
             return None
 

@@ -47,8 +47,8 @@ CHECKPOINT_INTERVAL_MS: Final = 60_000
 RETENTION_CHECK_INTERVAL_MS: Final = 300_000
 PRODUCERS_CHECK_INTERVAL_MS: Final = 600_000
 INITIAL_DELAY_MS: Final = 30_000
-"""The delay after startup before the first checkpoint and the first retention check. If a task's configured interval is shorter than this
-delay, the task first runs after one interval.
+"""The delay after startup before the first checkpoint and the first retention check. A task whose configured interval is shorter than this
+delay uses that interval as its initial delay.
 """
 
 _NO_IDS: Final[Mapping[Path, uuid.UUID]] = MappingProxyType({})
@@ -127,7 +127,7 @@ class LogManager:
     def load(self, turn: Callable[[], AbstractContextManager[object]] = nullcontext) -> None:
         """Open the logs of all partitions on disk.
 
-        :param turn: a context manager that makes brokers take turns loading their logs. It is not used if the logs need recovery.
+        :param turn: a context manager that serializes log loading across brokers. It is not used if the logs need recovery.
         :raises StorageError: if the broker cannot start. The message identifies the offending file.
         """
 
@@ -251,7 +251,7 @@ class LogManager:
         self._logs.offline.forget(tp)
         if log.recovery_kept_files:
             self._events.recovered(log)
-        # The checkpoints may still contain offsets from a deleted log with the same name.
+        # Correct the checkpoints, which may still contain offsets from a deleted log with the same name.
         self._checkpoints.correct(log)
         return log
 

@@ -2,7 +2,8 @@
 sync completes.
 
 A broker that is assigned a thousand replicas has thousands of files and directory entries to sync. Worker threads sync a few logs at a
-time, giving priority to logs with pending appends. A single sync of a log directory covers the entries of many new logs.
+time, giving priority to logs with pending appends. A single sync of the parent log directory makes the directory entries of many new logs
+durable.
 """
 
 from __future__ import annotations
@@ -61,8 +62,8 @@ class NewLogs:
         self._sync_some()
 
     def sync_name(self, log: Log) -> None:
-        """Sync the directory entry of a new or renamed log. A single sync of the parent log directory covers all entries created before
-        that sync.
+        """Sync the directory entry of a new or renamed log. One sync of the parent log directory makes all previously created entries
+        durable.
         """
         if log.log_dir in self._awaiting_dir_sync:
             self._awaiting_dir_sync[log.log_dir].append(log)

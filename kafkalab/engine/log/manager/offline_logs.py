@@ -91,6 +91,6 @@ class OfflineLogs:
         log = self._logs.pop(tp, None)
         if log is None or log.topic_id is None:
             return
-        # On a case-insensitive file system, this directory may belong to a different topic.
+        # Check the topic id first. On a case-insensitive file system, the directory may belong to a topic whose name differs only in case.
         if read_topic_id(self._storage, log.directory / PARTITION_METADATA_FILE) == log.topic_id:
             remove_partition(self._storage, log.directory)

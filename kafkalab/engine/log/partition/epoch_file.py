@@ -2,7 +2,7 @@
 
 Writes are slightly delayed. Otherwise a broker that becomes the leader of a thousand partitions would write a thousand files while clients
 wait. The delay is safe, because recovery rebuilds the epochs from the batches after a crash. The file is also written whenever the log is
-flushed, to protect against power failure.
+flushed, so that the epochs of flushed records survive a power failure.
 """
 
 from __future__ import annotations

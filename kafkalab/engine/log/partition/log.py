@@ -84,8 +84,8 @@ class Log(LogFiles):
 
     @property
     def rolls_after_ms(self) -> int:
-        """The timestamp at which the active segment reaches its maximum age. A record with a later timestamp starts a new segment. The
-        value is -1 while the active segment is empty.
+        """The timestamp at which the active segment reaches its maximum age. Appending a record with a later timestamp rolls a new segment.
+        The value is -1 while the active segment is empty.
         """
         active = self._segments.active
         return min(LONG_MAX, rolls_after_ms(active, self.config, self.topic_partition)) if active.size else -1
@@ -177,7 +177,7 @@ class Log(LogFiles):
         first_offset = -1
         record_count = 0
         now_ms = self._clock.wall_ms()
-        # The batches for the next write, and the part of ``data`` that contains them.
+        # The batches to include in the next write, and their byte range in ``data``.
         run: list[tuple[int, BatchHeader]] = []
         run_start = run_end = 0
         segment = self._segments.active
@@ -305,7 +305,7 @@ class Log(LogFiles):
         try:
             start = segment.locate(offset)
             while start >= segment.size:
-                # Compaction may have removed the last batches of the segment.
+                # Continue with the next segment, because compaction may have removed the last batches of this segment.
                 number += 1
                 if number == len(segments):
                     return b""
@@ -339,7 +339,7 @@ class Log(LogFiles):
         until its marker has been replicated.
         """
         offset = self.producer_state.last_stable_offset(high_watermark)
-        # The transaction's first records may have been deleted.
+        # Clamp to the log start offset, because the first records of the oldest unstable transaction may have been deleted.
         return offset if offset >= self.log_start_offset else self.log_start_offset
 
     def aborted_transactions(self, offset: int, chunk: bytes | FileRegion) -> list[AbortedTransaction]:

@@ -103,8 +103,8 @@ class LogFiles:
     ) -> Self:
         """Create or load the log. Unless ``clean`` indicates a clean shutdown, the log is validated starting at ``recovery_point``.
 
-        :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after it have never been
-            compacted.
+        :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after this offset have
+            never been compacted.
         :raises StorageError: if the directory belongs to another topic, or cannot be read or written.
         :raises UnreadableLog: if the log contains records in an unsupported message format, or invalid batches that recovery does not
             remove.

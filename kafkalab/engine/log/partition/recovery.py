@@ -4,10 +4,10 @@ Recovery validates all batches, starting at the recovery point. The log is trunc
 and producer snapshots are rebuilt or removed accordingly. A partially written final batch is discarded. All other removed bytes are saved
 in ``.damaged`` files. A log that contains an unsupported message format is not opened.
 
-The OS can write the pages of different files to disk in any order. A power failure can thus cut a segment short, even exactly at a batch
-boundary, while the next segment survives. This leaves a gap in the offsets. The log is truncated at that gap, because consumers would
-otherwise skip the missing records. (Apache Kafka discards later segments only when it has to truncate a segment.) Offset gaps left by
-compaction are valid.
+The OS can write the pages of different files to disk in any order. As a result, a power failure can lose the end of a segment, possibly at
+an exact batch boundary, while the next segment survives. This leaves a gap in the offsets. The log is truncated at that gap, because
+consumers would otherwise skip the missing records. (Apache Kafka discards later segments only when it has to truncate a segment.) Offset
+gaps left by compaction are valid.
 """
 
 from __future__ import annotations
@@ -106,13 +106,13 @@ def load_log(
 ) -> LoadedLog:
     """Load a partition's directory. Unless ``clean`` indicates a clean shutdown, the log is validated starting at the recovery point.
 
-    :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after it have never been
-        compacted.
+    :param compacted_to: the offset that compaction has reached, or None if unknown. Segments that start at or after this offset have never
+        been compacted.
     :raises OSError: if the disk fails.
     :raises UnreadableLog: if recovery finds records in an unsupported message format.
     """
     if not clean and compacted_to is not None and any(name.endswith(_COMPACTION_SUFFIXES) for name in storage.list_dir(directory)):
-        # A compaction was interrupted, and may have progressed past the checkpointed offset.
+        # Treat the compacted offset as unknown, because an interrupted compaction may have progressed past the checkpointed offset.
         compacted_to = None
     loaded = LoadedLog(storage, directory)
     segments = loaded.segments
@@ -199,7 +199,7 @@ def _load_epochs(storage: Storage, directory: Path, loaded: LoadedLog) -> bool:
     try:
         loaded.epochs = LeaderEpochs(read_leader_epochs(storage, directory / LEADER_EPOCH_FILE))
     except StorageError:
-        # The leader epochs can be rebuilt from the batches.
+        # An invalid checkpoint file is not fatal, because the leader epochs can be rebuilt from the batches.
         loaded.epochs.dirty = True
         return False
     return bool(loaded.epochs.entries)
@@ -268,7 +268,7 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
         expected, has_producers = _recover_segment(segment, loaded.epochs, config, recovery_point, expected)
         if not has_producers:
             loaded.without_producers.add(segment.base_offset)
-        # The recovered bytes may never have reached the disk.
+        # Mark the segment as unsynced, because the recovered bytes may exist only in the page cache.
         segment.unsynced = True
         if segment.size < size:
             check_entry_format(segment, segment.size, size)
@@ -291,8 +291,8 @@ def _recover(loaded: LoadedLog, config: LogConfig, *, first: int, recovery_point
 def _may_leave_gap(before: Segment, after: Segment, compacted_to: int | None) -> bool:
     """Whether the offset gap between two segments could be the result of compaction.
 
-    The log may have been compacted on the leader. If compaction removed a very large offset range, the next offset no longer fits in the
-    index of the follower's active segment. The follower then starts a new segment at that offset.
+    A gap can also come from compaction on the leader. If that compaction removed a very large offset range, the next offset no longer fits
+    in the index of the follower's active segment. The follower then starts a new segment at that offset.
     """
     return compacted_to is None or before.base_offset < compacted_to or after.base_offset - before.base_offset > RELATIVE_OFFSET_MAX
 
@@ -316,7 +316,8 @@ def _recover_segment(segment: Segment, epochs: LeaderEpochs, config: LogConfig, 
     try:
         for _, header, data in segment.batches(data_from=recovery_point):
             if not started:
-                # Reset the segment only after iteration has started, because the iterator first reads the original segment size.
+                # Reset the segment only after iteration has started, because the iterator needs the original segment size for its first
+                # step.
                 segment.start_over()
                 started = True
             if header.base_offset < expected or header.magic != MAGIC:

@@ -25,7 +25,7 @@ class Cause(StrEnum):
 
 
 class Expired(NamedTuple):
-    """The number of consecutive segments to delete for one reason, such as ``retention.ms``. Counting starts after any segments that are
+    """The number of consecutive segments to delete for one reason, such as ``retention.ms``. The count excludes older segments that are
     already being deleted for another reason.
     """
 

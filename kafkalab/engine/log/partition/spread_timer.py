@@ -12,8 +12,7 @@ class SpreadTimer:
     """A one-shot timer for one log.
 
     :param delay_ms: the minimum delay.
-    :param spread_ms: the range over which the logs' delays are spread. Each delay is derived from the log's name, so simulations are
-        reproducible.
+    :param spread_ms: the maximum extra delay. The extra delay is derived from the log's name, so simulations are reproducible.
     """
 
     __slots__ = ("_clock", "_delay_ms", "_spread_ms", "_timer")

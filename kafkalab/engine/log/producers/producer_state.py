@@ -184,8 +184,8 @@ class ProducerState:
         entry.last_timestamp = header.max_timestamp
         if header.attributes & CONTROL_BIT:
             verification = self._verifications.get(header.producer_id)
-            # Keep a verification that has the same producer epoch as the marker. Such a verification belongs to the producer's next
-            # transaction, which started before this marker was written.
+            # Drop the pending verification, unless it uses transaction version 2 and has the same producer epoch as the marker. In that
+            # case it belongs to the producer's next transaction, which started before this marker was written.
             if verification is not None and not (verification.adds_partition and verification.epoch == header.producer_epoch):
                 del self._verifications[header.producer_id]
             # A commit or abort marker ends the transaction.

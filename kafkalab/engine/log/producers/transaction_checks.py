@@ -27,8 +27,8 @@ class Verification:
     def __init__(self, epoch: int, first_sequence: int, *, adds_partition: bool, started_ms: int) -> None:
         self.epoch = epoch
         self.first_sequence = first_sequence
-        """The lowest sequence number that the producer has sent. If the batch with this number is retried, later batches must not be
-        appended ahead of it.
+        """The lowest sequence number that the producer has sent. It is tracked so that a later batch cannot be appended first while the
+        batch with this number is being retried.
         """
         self.adds_partition = adds_partition
         """Whether the coordinator adds the partition to the transaction implicitly, as it does in transaction version 2."""

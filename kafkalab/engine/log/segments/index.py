@@ -184,7 +184,7 @@ class TimeIndex:
         if len(content) % TIME_ENTRY_BYTES:
             return None
         triples = array("i", content)
-        # Holds the two 32-bit halves of each timestamp next to each other, still in big-endian order.
+        # Collect the high and low 32-bit halves of each timestamp in adjacent slots. The bytes are still in big-endian order at this point.
         halves = array("i", bytes(len(triples) // 3 * 8))
         halves[0::2], halves[1::2], offsets = triples[0::3], triples[1::3], triples[2::3]
         timestamps = array("q", halves.tobytes())

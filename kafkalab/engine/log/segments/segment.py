@@ -224,7 +224,7 @@ class Segment:
         transactions = self.transactions
         file = self._storage.open(str(self.path(TRANSACTION_INDEX_SUFFIX)))
         if not transactions.entries:
-            # If the file already exists, it is corrupt or stale.
+            # The index has no entries, so any existing file is corrupt or stale. Discard its contents.
             file.truncate(0)
         file.append(encode_entry(transaction), b"")
         file.close()
@@ -568,7 +568,7 @@ class Segment:
             self._index = self._load_index()
         if self._time_index is None:
             self._time_index = self._load_time_index()
-        # A complete time index contains at least one entry, for the largest timestamp.
+        # The time index of a non-empty segment must have at least one entry, which holds the largest timestamp.
         return self._index is not None and self._time_index is not None and (self.size == 0 or len(self._time_index) > 0)
 
     def _load_index(self, *, is_trusted: bool = False) -> OffsetIndex | None:

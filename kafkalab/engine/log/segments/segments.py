@@ -255,7 +255,7 @@ class LogSegments(list[Segment]):
         """Write the indexes of all segments, for a clean shutdown."""
         active = self.active
         if not active.size:
-            # The file must exist at the next startup, even if the log is empty.
+            # Create the segment file, which must exist at the next startup even if the log is empty.
             active.file.truncate(0)
         active.release()
         for segment in self:
@@ -283,6 +283,6 @@ class LogSegments(list[Segment]):
 
     def _create(self, base_offset: int) -> Segment:
         segment = Segment(self._storage, self._directory, base_offset, size=0, created_ms=self._clock.wall_ms())
-        # The file must exist even when empty, because startup discovers segments by their files.
+        # Create the file even though it is empty, because segments are discovered at startup by listing their files.
         segment.file.truncate(0)
         return segment

@@ -3,8 +3,8 @@
 Records do not indicate whether their transaction was aborted, so READ_COMMITTED consumers receive this list in each fetch response. The
 ``.txnindex`` file holds one 34-byte entry per transaction, ordered by marker offset. The file exists only if there are entries.
 
-Each entry also stores the last stable offset at the time of the abort. The transactions in later entries all start at or after that offset.
-A search can stop once that offset is past the requested range.
+Each entry also stores the last stable offset at the time of the abort. The transactions in later entries all start at or after that offset,
+so a search can stop once that offset is past the requested range.
 """
 
 from __future__ import annotations

@@ -39,7 +39,7 @@ class ProcessFinder:
     def find(self, client: ClientSocket, on_found: OnFound) -> None:
         """Start looking up the process that owns a client socket.
 
-        ``on_found`` is called on the background thread. It receives None if no usable process is found.
+        ``on_found`` is called on the background thread. The callback receives None if no usable process is found.
         """
         with self._lock:
             self._waiting.append((client, on_found))

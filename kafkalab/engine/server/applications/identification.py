@@ -113,7 +113,6 @@ class Identification:
         if self._process is not None:
             return self._process
         name = fallback_name(client_id or self._software_name)
-        # A default client id does not identify an application, so remote applications with a default client id can be distinguished only by
-        # address.
+        # Many applications share the same default client id. Add the host to the name so that remote applications can be told apart.
         is_ambiguous = host != LOCAL_INSTANCE and is_default_client_id(client_id)
         return ClientIdentity(f"{name}@{host}" if is_ambiguous else name, host)

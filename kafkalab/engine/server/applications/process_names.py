@@ -62,10 +62,10 @@ def process_name(executable: str, command_line: Sequence[str], directory: str) -
         return ""
     match = _RUNTIME.fullmatch(program.lower())
     if match is None:
-        # "go run" builds the executable in a temporary or cache directory.
+        # Ignore the executable's path for "go run", which builds the program in a temporary or cache directory.
         return _entry_point(program if "go-build" in executable else executable, directory)
     runtime, arguments = match[1], command_line[1:]
-    # The command line may be arbitrary text, because setting the process title overwrites it.
+    # Setting the process title overwrites the command line with arbitrary text, so parse it only if it still starts with a runtime name.
     if not command_line or not _RUNTIME.fullmatch(_file_name(command_line[0]).lower()):
         return runtime
     if runtime in ("python", "pypy"):

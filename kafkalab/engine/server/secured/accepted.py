@@ -32,7 +32,8 @@ HANG_UPS_MIN: Final = 4
 HANG_UPS_WITHIN_MS: Final = 10_000.0
 """Disconnects during the handshake are reported only if ``HANG_UPS_MIN`` of them occur within this period.
 
-Healthy clients occasionally drop spare connections mid-handshake, but a client that does not trust the certificate always disconnects.
+A healthy client occasionally drops an unneeded connection mid-handshake, whereas a client that does not trust the certificate disconnects
+on every attempt.
 """
 _LOGIN_BYTES: Final = "sasl.server.max.receive.size"
 

@@ -128,7 +128,8 @@ class _SecuredPeerConnection(PeerConnection):
             raise HandshakeError(Reason.SASL_FAILED, f"The other node rejected this node's login ({answer}). Check {login.source}.")
 
     def _tls_failed(self, error: ssl.SSLError | None) -> None:
-        # Report the disconnect only if there was an error. Otherwise, the peer has either been stopped or will report the failure itself.
+        # Report the disconnect only if there was an error. A disconnect without an error means that the peer was stopped, or that the peer
+        # will report the failure itself.
         if error is not None:
             self._refused(explain_error(error, "other node"))
 

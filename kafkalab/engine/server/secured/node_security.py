@@ -133,7 +133,7 @@ class NodeSecurity:
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Reload the key stores and trust stores after a config update, even if no value changed.
 
-        In Kafka, setting a store location to the same path again is the way to reload a replaced file.
+        As in Kafka, users can reload a replaced file by setting the store location to the same path again.
         """
         node_id = self._context.spec.node_id
         if any(resource.type == CONFIG_BROKER and resource.name == str(node_id) for resource in delta.changed_configs):

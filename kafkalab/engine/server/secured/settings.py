@@ -90,7 +90,7 @@ class ListenerSettings:
         return mechanism
 
     def login_options(self, mechanism: str) -> tuple[Mapping[str, str], str]:
-        """Return a mechanism's login module options, together with the config key or JAAS file that defines them.
+        """Return a mechanism's login module options, together with the config key or JAAS file that defines the options.
 
         If no options are defined, the returned key is the config that the user needs to set.
         """

@@ -23,7 +23,7 @@ _HANDSHAKE_RECORD: Final = b"\x16"
 _ALERT: Final = bytes.fromhex("15030300020250")
 """The fatal TLS alert that is sent in response to plaintext.
 
-Kafka also sends an alert, which lets clients detect that the port uses TLS. OpenSSL alone may not respond at all.
+Kafka also sends an alert, which lets clients detect that the port uses TLS. The alert is sent explicitly because OpenSSL may not send one.
 """
 
 
@@ -178,8 +178,8 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
 
     def get_extra_info(self, name: str, default: Any = None) -> Any:
         if name == "socket" and self._is_over:
-            # Hide the socket after TLS shutdown. Sending close_notify to a client that has already closed its socket causes a socket error,
-            # which must not be mistaken for a lost response.
+            # Do not expose the socket after TLS shutdown. Sending close_notify to a client that has already closed its socket causes a
+            # socket error, which must not be mistaken for a lost response.
             return default
         # Expose "sslcontext", which the sendfile code uses to detect TLS. Otherwise, sendfile would write unencrypted data directly to the
         # socket.

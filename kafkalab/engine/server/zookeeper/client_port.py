@@ -23,7 +23,7 @@ from kafkalab.engine.zookeeper.ensemble.server.server import ZooKeeperServer
 from kafkalab.engine.zookeeper.ensemble.wire import ZkFrames, ZkMalformed, decode_client_handshake
 
 HANDSHAKE_BYTES_MAX: Final = 256
-"""The maximum size of a handshake from a cluster node. A larger first frame must come from an external client."""
+"""The maximum size of a handshake from a cluster node. A larger first frame can only have come from an external client."""
 GATHERED_BYTES_MAX: Final = 65_536
 
 
@@ -81,7 +81,7 @@ class ZkAcceptedConnection(LinkedConnection):
 
     def resume_writing(self) -> None:
         self.is_full = False
-        # Deferred to avoid reentrancy: a link with an injected fault calls this method during a write.
+        # Deferred to avoid reentrancy: when a link fault is active, this method can be called from within a write.
         self._links.loop.call_soon(self._conversation.proceed)
 
     def heard(self, body: bytes, *, is_handshake: bool) -> None:

@@ -75,7 +75,9 @@ class ZooKeeperNode:
         self.server = ZooKeeperServer(ZkServerState(spec.node_id, settings, self.zab, len(spec.ensemble) < 2, clock, machine.rng), sink)
         self.capture = NodeCapture(spec, clock, sink, MetadataImage(), lambda: self._port.connections, ZkTap)
         self.rules = RuleGate(spec.node_id, clock, sink, spec.rules)
-        """Stores the cluster's fault rules, as on any other node. Rules match only Kafka requests, so they never fire on this node."""
+        """Holds the cluster's fault rules, so that this node has the same interface as a Kafka node. Rules match only Kafka requests, so
+        they never fire on this node.
+        """
         self._port = ZkClientPort(self.server, self._links, self.capture, machine.has_room_for_connection)
 
     def _connections(self) -> Iterable[Subject]:

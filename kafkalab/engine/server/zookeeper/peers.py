@@ -185,7 +185,8 @@ class EnsemblePeers:
             connection.drop()
 
     def greeted(self, peer_id: int, connection: _EnsembleConnection) -> None:
-        # The peer abandoned the earlier connection or restarted, and its close notification may never arrive.
+        # Replace any earlier connection from this peer. The peer has abandoned that connection or restarted, and the close may never be
+        # reported.
         if (earlier := self._by_peer.get(peer_id)) is not None:
             earlier.drop()
         self._by_peer[peer_id] = connection

@@ -4,8 +4,8 @@ Every broker watches ``/controller``. When the znode disappears, each broker sen
 ``/controller_epoch``. The request succeeds only if the version of ``/controller_epoch`` is unchanged. All writes by the winner also check
 that version, so they fail once another broker has been elected.
 
-The winner reads the full cluster state and handles any changes since the previous controller's last write. It then sends the result to the
-brokers. If a write fails because another client changed a znode, the controller repeats these steps in the same epoch.
+The winner reads the full cluster state and handles any changes since the previous controller's last write. It then sends the updated state
+to the brokers. If a write fails because another client changed a znode, the controller repeats these steps in the same epoch.
 """
 
 from __future__ import annotations
@@ -157,8 +157,8 @@ class ControllerElection:
     def _look(self) -> None:
         """Read the current controller and its epoch from ZooKeeper.
 
-        The epoch is read before ``/controller``. If this broker then turns out to own ``/controller``, no other broker can have been
-        elected before the epoch was read.
+        The epoch is read before ``/controller``. If the second read shows that this broker owns ``/controller``, the epoch cannot belong to
+        a later controller.
         """
         if self._pusher is None:
             return
@@ -174,7 +174,7 @@ class ControllerElection:
         self._client.get(paths.CONTROLLER, decide)
 
     def _decide(self, epoch: ZkReply, controller: ZkReply) -> None:
-        # Each election increments both the stored epoch and the znode's version. Fall back to the version in case the stored epoch was
+        # Each election increments both the stored epoch and the znode's version. Use the higher of the two, in case the stored epoch was
         # overwritten.
         stored = 0 if epoch.stat is None else max(values.controller_epoch_of(epoch.data) or 0, epoch.stat.version)
         self.controller_epoch = max(self.controller_epoch, stored)
@@ -218,7 +218,7 @@ class ControllerElection:
         self._client.multi(operations, self._raced)
 
     def _raced(self, reply: ZkReply) -> None:
-        """Handle the reply to this broker's attempt to become the controller. Whatever the reply says, the znodes are reread to determine
+        """Handle the reply to this broker's attempt to become the controller. Regardless of the outcome, the znodes are reread to determine
         the winner.
         """
         if reply.failure in (ZkCode.OK, *_LOST_RACE):

@@ -1,8 +1,8 @@
 """Lets the controller react to znode changes made by other ZooKeeper clients, such as brokers, legacy tools and operators.
 
 When a watch fires, a controller operation is queued. The operation updates both the metadata image and the znode writer's cached tree from
-ZooKeeper. No write is in progress at that time. The image and the cache end up identical, so nothing is written back. The controller's own
-writes also fire the watches, but cause no changes.
+ZooKeeper. No write is in progress at that time. Because the image and the cached tree are updated together, nothing needs to be written
+back to ZooKeeper. The controller's own writes also fire the watches, but cause no changes.
 
 As in Kafka 3.9, the controller acts on:
 
@@ -10,7 +10,7 @@ As in Kafka 3.9, the controller acts on:
 - deletion markers and change notifications
 - reassignment and preferred leader election requests under ``/admin``
 
-Any other change to a topic's znode is reverted, because it would cause a later controller to lose the topic.
+Any other change to a topic's znode is reverted. Otherwise, a later controller could lose the topic.
 """
 
 from __future__ import annotations

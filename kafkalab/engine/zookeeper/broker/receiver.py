@@ -200,8 +200,8 @@ class MetadataReceiver:
         for gone in [broker for broker in image.brokers.values() if broker.broker_id not in live]:
             image.replay(UnregisterBrokerRecord(broker_id=gone.broker_id, broker_epoch=gone.broker_epoch), delta)
         for broker_id, broker in live.items():
-            # The request does not include the epochs of other brokers. Instead, the controller checks a follower's broker epoch when the
-            # follower joins an ISR.
+            # The request does not include the epochs of other brokers. Leaving them unknown is safe, because the controller checks a
+            # follower's broker epoch when the follower joins an ISR.
             epoch = request.broker_epoch if broker_id == self._node_id else UNKNOWN_BROKER_EPOCH
             old, listeners = (
                 image.brokers.get(broker_id),
@@ -244,7 +244,7 @@ class MetadataReceiver:
         old = self._image.topics_by_id[topic_id].partitions.get(state.partition_index)
         if old is not None and (state.leader_epoch, partition_epoch) < (old.leader_epoch, old.partition_epoch):
             return Errors.STALE_CONTROLLER_EPOCH
-        # ZooKeeper does not track log directories, so new replicas must be distinguished from existing ones. An existing replica may be in
+        # ZooKeeper does not record which log directory holds a replica. Mark only new replicas as unassigned. An existing replica may be in
         # a failed directory, and must not be recreated elsewhere.
         is_new = details.is_new if details is not None else old is not None and old.directory_of(self._node_id) == DIRECTORY_UNASSIGNED
         directories = (DIRECTORY_UNASSIGNED if is_new else DIRECTORY_LOST,) * len(state.replicas)

@@ -115,7 +115,7 @@ class ZnodeRegistration:
             prepare_tree(self._client, self._cluster_id, self._prepared, acls=acls, tokens=tokens)
 
     def _prepared(self, cluster_id: str | None) -> None:
-        # If the broker has registered before, it keeps running even if /cluster/id contains invalid data.
+        # A broker that has registered before keeps running even if /cluster/id contains invalid data.
         if cluster_id == self._cluster_id or (cluster_id is None and self.broker_epoch >= 0):
             self._settings.load(self._look)
         else:

@@ -143,7 +143,7 @@ class _WaitingChannel:
 def _if_elected(handle: Handler, services: ControllerServices, ctx: RequestContext, request: Any) -> Any:
     """Run the handler only if this broker is the active controller.
 
-    This check comes before authorization, because the ACLs of an inactive controller are stale.
+    This check comes before authorization, because an inactive controller has an outdated copy of the ACLs.
     """
     if not services.controller.is_active:
         raise ApiError(Errors.NOT_CONTROLLER)

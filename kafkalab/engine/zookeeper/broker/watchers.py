@@ -38,7 +38,8 @@ class SettingsWatcher:
         self._deferred: list[str] | None = []
         """The paths of znodes that changed during the initial load.
 
-        They are reread afterwards, because the load could otherwise overwrite the new values with older values.
+        These znodes are reread after the load finishes. If they were read immediately, the load could overwrite the new values with older
+        ones.
         """
         self.is_loaded = False
         """Whether the initial load has completed."""
@@ -85,8 +86,8 @@ class SettingsWatcher:
             else:
                 done()
 
-        # ZooKeeper delivers pending watch events before the sync reply, and those events trigger reads. Replies arrive in request order, so
-        # the reads are guaranteed to finish within READS_PER_CHANGE more round trips.
+        # ZooKeeper delivers pending watch events before the sync reply, and those events trigger reads. Wait READS_PER_CHANGE more round
+        # trips for those reads to finish. This is sufficient because replies arrive in request order.
         if self._client.is_connected:
             self._client.sync(paths.CONFIG, lambda _reply: wait(READS_PER_CHANGE))
         else:

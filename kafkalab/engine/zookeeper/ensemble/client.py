@@ -285,7 +285,7 @@ class ZooKeeperClient:
             call = self._sent[0][1]
             reply = wire.decode_reply(call.request.op, body)
             if reply.error in (ZkCode.SESSION_EXPIRED, ZkCode.SESSION_MOVED):
-                # The next handshake reveals whether the session is still valid.
+                # Reconnect, and use the handshake to find out whether the session is still valid.
                 self._disconnect()
                 return
             self._sent.popleft()

@@ -220,8 +220,8 @@ class MigrationDriver:
         Every broker that is alive or hosts a replica must have registered with the KRaft quorum. After the quorum takes over, it cannot
         reach unregistered brokers.
 
-        Every topic that has had partitions must have a readable znode. Otherwise, the topic would be left out of the copy, and fixing the
-        znode afterwards would not restore it.
+        Every topic whose partitions have been created must have a readable znode. Otherwise, the topic would be left out of the copy, and
+        fixing the znode afterwards would not restore it.
         """
         tree, used = CopiedTree(), set[str]()
         ready = {broker.broker_id for broker in self._image.alive_brokers()}
@@ -246,8 +246,8 @@ class MigrationDriver:
             needed = {replica for topic in topics.values() if topic for partition in topic.partitions for replica in partition.replicas}
             needed.update(reader.registered_brokers(tree))
             unreadable = tuple(paths.topic(name) for name, topic in topics.items() if topic is None and name in used)
-            # Do not wait for brokers if the KRaft quorum already owns /controller, because the cluster would have no controller in the
-            # meantime.
+            # Do not wait for brokers if the KRaft quorum already owns /controller, because the cluster would have no controller during the
+            # wait.
             if is_claimed(tree) or (ready and needed <= ready and not unreadable):
                 self._become_controller()
                 return

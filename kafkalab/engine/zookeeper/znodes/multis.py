@@ -1,8 +1,8 @@
 """Sends a controller's ZooKeeper operations in order, batched into multi requests. Each request starts with a controller epoch check.
 
 Only one request is in flight at a time, and it is resent after a connection loss. A resent request cannot be applied twice, because every
-operation requires its znode to have an exact version or to be absent. If the retry fails, the znodes are read to find out whether the first
-attempt succeeded.
+operation is conditional on a specific znode version or on the znode not existing. If the retry fails, the znodes are read to find out
+whether the first attempt succeeded.
 """
 
 from __future__ import annotations
@@ -23,10 +23,11 @@ The limit is well below ``jute.maxbuffer``, because a server is blocked while it
 """
 MULTI_BYTES_MIN: Final = 1024
 LOSSES_MAX: Final = 8
-"""The maximum number of connection losses for a single multi request.
+"""The maximum number of times the connection may be lost while sending a single multi request.
 
-A server silently closes the connection if a request exceeds its ``jute.maxbuffer``. For that reason, a request is split in half after two
-connection losses. A request that cannot be split any further fails when it reaches this limit.
+A server silently closes the connection if a request exceeds its ``jute.maxbuffer``. Repeated connection losses therefore suggest that the
+request is too large, so it is split in half after the second loss. A request that cannot be split any further fails when it reaches this
+limit.
 """
 
 

@@ -166,5 +166,6 @@ def _state(
     log.warning(
         "The znode %s does not contain a valid partition state. The ISR is unknown, so only an unclean election can choose a leader.", path
     )
-    # The leader epoch is unknown, so use the partition epoch as an upper bound. Every leader epoch bump also bumps the partition epoch.
+    # The leader epoch is unknown, so use the partition epoch instead. The partition epoch is an upper bound, because it is bumped whenever
+    # the leader epoch is.
     return StoredState(NO_LEADER, epoch + 1, ()), epoch + 1

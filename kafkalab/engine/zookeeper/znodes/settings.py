@@ -40,7 +40,7 @@ from kafkalab.engine.zookeeper.znodes import paths
 from kafkalab.engine.zookeeper.znodes.values import LONG_MAX, from_json, number, or_none, text, to_json
 
 DEFAULT_ENTITY: Final = "<default>"
-# Kafka 3.9 defines path names for the last two resource types, but supports their configs only in KRaft mode.
+# Kafka 3.9 defines znode paths for the last two resource types below, but supports their configs only in KRaft mode.
 _RESOURCE_FOLDERS: Final = {
     CONFIG_TOPIC: "topics",
     CONFIG_BROKER: "brokers",

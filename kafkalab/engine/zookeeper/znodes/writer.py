@@ -7,7 +7,7 @@ A large change needs several multi requests, so it can be interrupted partway th
 can use or repair any partial result:
 
 - A topic deletion starts by writing the deletion marker.
-- A topic's znode is written before the state znodes of new partitions, and after the state znodes of changed partitions.
+- State znodes of changed partitions are written first, then the topic's znode, then the state znodes of new partitions.
 - A change notification is written after the znode that it refers to.
 """
 

@@ -41,7 +41,7 @@ def created_topics(service: Service) -> Iterator[tuple[str, str]]:
     """Yield the server address and the topic definition of each ``kafka-topics --create`` command. The definition uses the syntax of
     KafkaLab's ``--topic`` option.
 
-    A ``for`` loop over a list of words is expanded. Other shell variables are left unexpanded, which makes the definition invalid.
+    A ``for`` loop over a list of words is expanded. Other shell variables are left unexpanded, so a definition that uses one is invalid.
     """
     script = script_of(service)
     loops = list(_LOOP.finditer(script))

@@ -61,8 +61,8 @@ def load_document(path: Path) -> dict[str, object]:
 
 
 class _Builder:
-    """Builds Python values from YAML parser events. An alias refers to the same object as its anchor, so expanding aliases cannot exhaust
-    memory.
+    """Builds Python values from YAML parser events. A YAML alias shares the object of its anchor instead of copying it, so aliases cannot
+    exhaust memory.
     """
 
     def __init__(self, path: Path, events: Iterator[Any]) -> None:

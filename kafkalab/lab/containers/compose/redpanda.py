@@ -48,7 +48,9 @@ def as_kafka(service: Service) -> Service:
 
 
 def registry_addresses(service: Service) -> list[str]:
-    """Return the addresses of Redpanda's schema registry in reverse order, because the external address is usually listed last."""
+    """Return the addresses of Redpanda's schema registry. The order is reversed so that the external address, which is usually listed last,
+    comes first.
+    """
     return _values(service, "schema-registry-addr")[::-1]
 
 

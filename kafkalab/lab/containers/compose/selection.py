@@ -40,8 +40,8 @@ ALIASES: Final = {
 """Maps the variable names used by Debezium, Bitnami and other images to their standard equivalents."""
 _NODE_KEYS: Final = (LISTENERS, ADVERTISED, "process.roles", "advertised.host.name")
 _NODE_NAME: Final = re.compile(r"kafka([-_]?(broker|server))?[-_]?\d*", re.IGNORECASE)
-"""Matches typical broker service names. If no other broker is found in the file, this pattern is used to recognize brokers with custom
-images.
+"""Matches typical broker service names. The pattern is a fallback for recognizing brokers with custom images, and is used only if no other
+broker is found in the file.
 """
 _START_COMMAND: Final = re.compile(r"docker/(run|launch)|/run\.sh|start-kafka|entrypoint|^start$")
 """Matches the scripts that start the broker in a Kafka image."""

@@ -58,7 +58,7 @@ class ErrorsPage(RosterPage):
         lines = vbox(spacing=3)
         hbox((lines, 1), self.why, on=self._explanation, margins=(DOCK_PADDING, 8, DOCK_PADDING, 8), spacing=12)
         for line in (self.reason, self.advice, self.origin):
-            # A long name without spaces must not widen the window.
+            # Keep a long name without spaces from widening the window.
             line.setMinimumWidth(1)
             lines.addWidget(line)
         self._column.addWidget(self.panel, 1)

@@ -107,7 +107,7 @@ class SummaryCard(QFrame):
         self._lines: list[str] = []
         self._is_expanded = False
         self.text = label("", selectable=True, wrap=True)
-        # A long name without spaces must not widen the window.
+        # Keep a long name without spaces from widening the window.
         self.text.setMinimumWidth(1)
         self.more = LinkLabel("")
         self.more.clicked.connect(self._toggle)

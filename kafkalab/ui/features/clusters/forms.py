@@ -242,7 +242,7 @@ class DeleteForm(_LibraryForm):
         super().__init__(parent, jobs, switcher, tr("Delete cluster"), tr("Delete"))
         entry = self._entry = row.entry
         set_role(self.submit_button, "danger")
-        # Pressing Return must not delete the cluster.
+        # Make the close button the default, so that pressing Return does not delete the cluster.
         self.close_button.setDefault(True)
         self.close_button.setFocus()
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))

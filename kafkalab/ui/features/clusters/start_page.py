@@ -166,9 +166,10 @@ class StartPage(FormDialog):
 
         def start(entry: SavedCluster) -> None:
             if entry.key == self._switcher.current.key:
-                self._switch(Switch(entry))  # Restart the open cluster, because the file may have changed.
+                self._switch(Switch(entry))  # Restart the open cluster, because the Compose file may have changed.
             else:
-                self._open(replace(entry, opened_ms=0))  # The cluster is created again if its directory is missing.
+                # Treat the cluster as never opened, so that it is re-created if its directory is missing.
+                self._open(replace(entry, opened_ms=0))
 
         self._ask(ComposeForm(self, self._jobs, self._switcher, path), start)
 

@@ -158,7 +158,7 @@ class ConnectorDialog(FormDialog):
         if "name" in self.fields:
             self.fields["name"].input.setEnabled(self._edited is None)
         self.submit_button.setEnabled(True)
-        # Do not flag the empty fields of a new connector yet.
+        # For a new connector, do not show validation errors yet, because its fields are still empty.
         self._apply_validation(validated if self._edited else ())
 
     # --- the fields --------------------------------------------------------------------------------
@@ -196,7 +196,8 @@ class ConnectorDialog(FormDialog):
             raise ValueError
         values = {name: value for name, field in self.fields.items() if (value := field.value()) is not None}
         if self._edited is None and "name" in values:
-            # A worker trims the name of a new connector, and rejects a config that contains the untrimmed name.
+            # Trim the name. The Connect worker trims the name of a new connector, and then rejects a config that still contains the
+            # untrimmed name.
             values["name"] = values["name"].strip()
             check_connector_name(values["name"])
         return {**values, PLUGIN_SETTING: self.plugin.currentData()}

@@ -29,8 +29,8 @@ _ORPHANED: Final = Sign("▲", translatable("worker unavailable"), Tone.WARN)
 
 
 def status_sign(status: RunStatus, state: ConnectState) -> Sign:
-    """Return the status indicator for a connector or task. A killed worker cannot update the statuses it reported, so a different indicator
-    is used if the status is active but the worker has left the group.
+    """Return the status indicator for a connector or task. If the status is active but the worker has left the group, a different indicator
+    is used. Such a status may be stale, because a killed worker cannot update it.
     """
     if status.state in ("RUNNING", "PAUSED", "RESTARTING") and all(worker.worker_id != status.worker_id for worker in state.workers):
         return _ORPHANED

@@ -47,7 +47,7 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
     )
     done = [at for at, (_, event, _) in enumerate(told) if event is not None]
     began_ms = last_ms = min([former.end_ms, *(event.at_ms for _, event, _ in told if event is not None)])
-    # After a migration, KRaft takes over from the last ZooKeeper-mode controller, so no broker is elected as the next controller.
+    # Detect a migration. KRaft then takes over from the last ZooKeeper-mode controller, so no broker is elected as the next controller.
     is_migrated = former in cluster.failover.controller[-2:] and cluster.failover.controller[-1].end_ms >= 0 and won is None
     steps = []
     for at, (title, event, detail) in enumerate(told):

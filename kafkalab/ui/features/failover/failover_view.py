@@ -159,7 +159,7 @@ class FailoverView(TimeView):
             self._rows, self._rests = self._partitions, []
             if not self._shows_all and len(self._offices) + len(self._partitions) > self._room() // DENSE[1]:
                 self._rows, self._rests = affected_first(self.model.failover, self._partitions, right - self.span_ms, right, chosen)
-        # Divide the height evenly among the rows, up to the ROOMY row spacing.
+        # Divide the height evenly among the rows, but do not exceed the maximum row spacing (ROOMY).
         lines = max(len(self._offices) + len(self._rows) + len(self._rests), 1)
         self._pitch = min(max(self._room() // lines, DENSE[1]), ROOMY[1])
         self._dense = self._pitch < SMALL_BELOW

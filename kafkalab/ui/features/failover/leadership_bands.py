@@ -106,7 +106,7 @@ class LeadershipBands:
             painter.setBrush(colour(theme.bg))
             painter.drawRects(self._gaps)
             painter.setPen(pen(theme.error, tokens.STROKE_CARD, (3.0, 2.5)))
-            # Draw the outlines as separate lines, because dashed rectangles take eight times as long.
+            # Draw the outlines as separate lines, because drawing dashed rectangles takes eight times as long.
             painter.drawLines([side for rect in self._gaps for side in _sides(rect)])
         for words in self._words:
             if words.tone == theme.warn:

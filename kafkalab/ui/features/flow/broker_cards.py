@@ -37,8 +37,8 @@ NARROW_WIDTH: Final = 420
 CELL_GAP: Final = 4
 CELL_WIDTH_MIN, CELL_WIDTH_MAX = 56, 120
 CELLS_WITH_VALUES_MIN: Final = 3
-"""The key and the value are shown on one line only if at least this many cells of that width fit in a row. In a compact row, two cells are
-enough.
+"""A cell shows its key and value on one line only if a row can hold at least this many such cells. For a compact row, the minimum is two
+cells.
 """
 TWO_LINE_HEIGHT_MIN, TWO_LINE_HEIGHT_MAX = 24, 30
 """The height of a cell that shows the value below the key."""

@@ -82,7 +82,7 @@ def marks_of(transfers: Transfers, groups: Sequence[ConsumerGroup], cluster: Clu
         delivered.add((route, read.offsets))
         batch, checksum = read.checksums[-1]
         source = next((write for write in reversed(transfers.writes) if write.checksum == checksum), None)
-        # A record must not appear to leave the broker before it has arrived.
+        # Delay the animation if necessary, so that a record does not appear to leave the broker before it has arrived.
         start_ms = read.at_ms if source is None else max(read.at_ms, source.at_ms + TRAVEL_MS)
         marks.append(Mark(route, start_ms, _batch_label(len(read.offsets), source, read.offsets.start - batch.start), "ok", read.offsets))
     return marks[:MARKS_MAX]
@@ -108,7 +108,7 @@ def place_dots(routes: Sequence[Route], drawing: Drawing, now_ms: float) -> list
     for route in routes:
         arrow = drawing.arrows[route]
         radius = arrow.thickness / 2 + 2
-        # Staggering keeps the dots of neighboring arrows apart.
+        # Offset the phase for each partition, so that the dots on neighboring arrows do not overlap.
         phase = now_ms / DOT_PERIOD_MS + route.partition * 0.38
         for index in range(count):
             x, y = arrow.point_at((phase + index / count) % 1)

@@ -42,7 +42,7 @@ def _resolve(color: str, theme: Theme) -> str:
 def _paint_text(painter: QPainter, text: Text, theme: Theme) -> None:
     draw = draw_name if text.is_name else draw_text
     font = ui_font(text.font.size, semibold=text.font.is_bold)
-    # str() removes the glossary underlines, which would otherwise repeat on every row.
+    # Convert to a plain str to remove the underlining of glossary terms, which would otherwise appear on every row.
     draw(painter, QRectF(*text.box), str(text.text), font, _resolve(text.color, theme), _ALIGNMENTS[text.align])
 
 

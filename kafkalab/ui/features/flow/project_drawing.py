@@ -128,7 +128,7 @@ class ProjectDrawing:
             elif not self._is_running(edge):
                 arrow = arrow._replace(color="muted", is_dashed=True)
             elif len(self._graph.edges) > LABELED_EDGES_MAX:
-                # Qt draws one-pixel lines many times faster than thicker lines.
+                # Use one-pixel lines in a large graph, because Qt draws them many times faster than thicker lines.
                 arrow = arrow._replace(thickness=1.0)
             self.drawing.connect(edge, arrow if edge in self._lit_edges else arrow._replace(opacity=FADED))
 

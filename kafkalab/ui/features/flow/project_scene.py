@@ -159,7 +159,8 @@ def _topic_node(cluster: ClusterModel, topic: Topic, prefix: str, is_used: bool)
     rate = sum(partition.records.rate for partition in partitions)
     detail = trn("{n} partition", "{n} partitions", len(partitions))
     if rate and cluster.attachment:
-        # The producers of an attached cluster are unknown, so there is no arrow that could show the write rate.
+        # Show the write rate on the topic itself. The producers of an external cluster are unknown, so there is no arrow to label with the
+        # rate.
         detail += f" · {format_rate(rate)}"
     node = ProjectNode(topic.name.removeprefix(prefix) or topic.name, detail, is_active=is_used or rate > 0)
     if cluster.health.level is HealthLevel.STARTING:
@@ -178,8 +179,8 @@ def _add_application(
     problems = {finding.topic: tr_message(finding.title) for finding in reversed(warnings)}
     groups, reads = [cluster.groups[group_id] for group_id in application.groups], application.reads
     if len(groups) > 1 and any(name in topics for name in reads.keys() & application.writes.keys()):
-        # The application reads its own output, so it would appear in the graph twice. Showing the application's groups is more informative
-        # than showing a duplicate node.
+        # The application reads its own output, so it would appear in the graph twice. Show its consumer groups as separate nodes instead,
+        # which is more informative than a duplicate node.
         readers = Counter(name for group in groups for name in {position.topic for position in group.partitions})
         rates = {name: traffic.rate for name, traffic in reads.items() if readers[name] == 1}
         for group in groups:

@@ -101,7 +101,7 @@ class ProjectView(Canvas):
             graph = graph.only(graph.nodes.keys() - idle)
         self.graph = bundled(graph)
         if len(self.model.topics) <= 2 * SEPARATE_MAX and any(traffic.shows_lag for traffic in self.graph.edges.values()):
-            # Refresh on the next sample, so that the lag shown here matches the lag in the sidebar.
+            # Refresh again when the next rate sample arrives, so that the lag shown here matches the lag in the sidebar.
             self._due_ms = 0.0
         if self.graph.edges.keys() != self._placement.chains.keys():
             self._place()

@@ -50,7 +50,7 @@ class FlowTab(StageView):
             return self._chosen if self._chosen in topics else ""
         view = self.topic_page.view
         if view.source.name in topics and (view.source.followed is not None or view.form.is_edited):
-            # The user is working with this topic's diagram, so keep showing it even if a second topic is created.
+            # The user has interacted with this topic's diagram, so keep showing it even if a second topic is created.
             return view.source.name
         names = [name for name, topic in topics.items() if not topic.internal]
         return names[0] if len(names) == 1 else ""

@@ -174,7 +174,8 @@ def _standalone_consumers(cluster: ClusterModel, topic: str, reading: Sequence[C
     by_client: defaultdict[str, list[Connection]] = defaultdict(list)
     for connection in reading:
         if connection.reads_for and cluster.now_ms - connection.fetched_at_ms >= READ_IDLE_MS:
-            # A consumer that has left its group may stay connected. Its connection still lists the partitions of its last fetch.
+            # Skip idle connections of former group members. A consumer may stay connected after leaving its group, and its connection still
+            # lists the partitions of its last fetch.
             continue
         if (client := cluster.clients.get(connection.client_key)) is not None:
             group = cluster.groups.get(client.group_id) if client.kind == "group" else None

@@ -49,7 +49,7 @@ class ReplicaRow(NamedTuple):
     log_end: int
     lag: int
     cells: tuple[Cell, ...]
-    followers: tuple[Follower, ...]  # the replicas that have no row
+    followers: tuple[Follower, ...]  # the followers that do not have their own row
     rate: float  # records per second; 0 unless the diagram shows throughput
 
 
@@ -72,7 +72,7 @@ class TopicScene(NamedTuple):
     groups: tuple[ConsumerGroup, ...] = ()
     key_length: int = 0  # The length of the longest key seen so far. This determines the cell width.
     value_length: int = 0  # the longest value seen so far
-    longest_record: str = ""  # the longest key and value seen so far, which determines whether the cells have room for values
+    longest_record: str = ""  # the longest key-value pair seen so far; determines whether values fit in the cells
 
     @property
     def rows(self) -> list[ReplicaRow]:

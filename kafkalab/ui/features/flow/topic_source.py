@@ -132,7 +132,8 @@ class TopicSource:
         is_lost = 0 <= followed.epoch < replica.leader_epoch and (not is_written or epoch > followed.epoch)
         if not is_lost:
             if not is_written:
-                # Either the app was rewound to before the write, or the broker has not reported the record yet.
+                # The record is not in the log yet. Either the app was rewound to before the write, or the broker has not reported the
+                # record.
                 return None
             followed.record = followed.record or find(partition, replica, followed.offset)
         builder = JourneyBuilder(self._context.cluster, partition, followed.offset, followed.record, self._feed.trace.until(self._until_ms))

@@ -32,7 +32,7 @@ MARK_FRAME_MS, DOT_FRAME_MS = 16, 33
 CAPTURE_DELAY_MS: Final = 200
 """The delay applied to record animations in the live view. It allows time for a captured request to reach the app."""
 IMMEDIATE_RATE_MAX: Final = 20
-"""Above this many records per second, new offsets are drawn with the next rate sample instead of immediately."""
+"""Above this many records per second, the diagram is redrawn at the next rate sample instead of on every offset change."""
 FORM_TOP: Final = 36
 _PARTS: Final = (Part.NODES, Part.TOPICS, Part.PARTITIONS, Part.GROUPS, Part.FAULTS, Part.RATES)
 

@@ -111,7 +111,7 @@ def group_line(group: Group, now_ms: float) -> str:
         _protocol_words(group),
         coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
     ]
-    # An attached cluster does not report when a rebalance started, so its groups have no ``since_ms``.
+    # Check ``since_ms``, which is unset for an external cluster because such a cluster does not report when a rebalance started.
     if group.is_rebalancing and not group.is_orphaned and group.since_ms:
         parts.append(tr("rebalancing for {span}").format(span=format_ms(now_ms - group.rebalance_began_ms)))
     elif group.last_rebalance_ms >= 0:

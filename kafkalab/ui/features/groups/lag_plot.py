@@ -101,7 +101,7 @@ class LagPlot(QWidget):
         if group is None:
             return
         entries = sorted(group.partitions.items(), key=lambda entry: (-entry[1].lag, entry[0]))[:CURVES_MAX]
-        # Each partition keeps its curve color until another partition replaces it in the plot.
+        # Remove only the curves that are no longer shown, so that the remaining partitions keep their colors.
         shown = {tp for tp, _ in entries}
         for tp in [tp for tp in self._curves if tp is not None and tp not in shown]:
             self._plot.removeItem(self._curves.pop(tp))

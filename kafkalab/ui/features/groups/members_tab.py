@@ -233,7 +233,7 @@ class GroupsView(StageView):
 
             tables: dict[str, Iterable[tuple[str, Iterable[str]]]]
             tables = {"consumer": consumer_states.VALID_PREVIOUS.items(), "streams": streams_states.VALID_PREVIOUS.items()}
-            # Share group members never revoke partitions, so there are no intermediate states.
+            # Share group members never revoke partitions, so a share group has no rebalancing states.
             tables["share"] = (("Empty", ["Stable"]), ("Stable", ["Empty"]), ("Dead", ["Empty"]))
             states = tables.get(group.group_type, VALID_PREVIOUS.items())
             shown = self._diagrams[group.group_type] = StateDiagram({str(state): set(map(str, before)) for state, before in states})

@@ -159,8 +159,8 @@ class OffsetsTab(StageView):
         )
         if (group_id := group.group_id if group else "") != self._group_id:
             if self._group_id:
-                # Clear the form. Deleting a group also selects another group, and pressing Return must not reset the newly selected group's
-                # offsets.
+                # Clear the form when the selected group changes, which also happens when a group is deleted. Otherwise, pressing Return
+                # would reset the newly selected group's offsets.
                 self._is_form_requested = False
                 self.form.clear()
             self._group_id = group_id

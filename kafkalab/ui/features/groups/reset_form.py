@@ -127,7 +127,8 @@ class ResetForm(QWidget):
         if not text:
             return None
         if kind == "each":
-            return Reset(group, Target(kind), path=Path(os.path.expanduser(text.strip('"'))))  # Path.expanduser fails on unknown ~user
+            # Use os.path, because Path.expanduser fails on an unknown ~user.
+            return Reset(group, Target(kind), path=Path(os.path.expanduser(text.strip('"'))))
         if kind != "time":
             return Reset(group, Target(kind, parse_integer(text)), *scope)
         at_ms = min(parse_time(text, now_ms), _YEAR_9999_MS)

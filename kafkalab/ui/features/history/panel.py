@@ -31,7 +31,7 @@ class _StepButton(WrappingButton):
         self.mark, self.words = label(), label(wrap=True)
         self.mark.setFixedWidth(MARK_WIDTH)
         self.mark.setAlignment(Qt.AlignmentFlag.AlignTop)
-        # A long error name must not widen the panel.
+        # Keep a long error name from widening the panel.
         self.words.setMinimumWidth(1)
         super().__init__("", hbox(self.mark, (self.words, 1), spacing=6), margins=6)
 

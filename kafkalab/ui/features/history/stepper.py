@@ -75,7 +75,7 @@ class Stepper(QObject):
         self._timer.start(pause_ms)
 
     def _glide(self) -> None:
-        # While the file is still loading, the history may not include the last steps yet.
+        # Stop at the end of the loaded history, which may not include the last steps while the file is still loading.
         left_ms = min(self._steps[self.index + 1].moment_ms, self._player.history.end_ms) - self._player.at_ms
         if self._frames_left > 1 and left_ms > self._frames_left:
             self._player.advance(left_ms / self._frames_left)

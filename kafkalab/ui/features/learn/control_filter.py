@@ -33,7 +33,7 @@ class ControlFilter(QObject):
         self._hidden: set[QWidget] = set()
         self._flow_controls: Collection[str] | None = None
         context.stage.tab_changed.connect(self._apply)
-        # Pages can create buttons whenever they refresh.
+        # Reapply the filter after each refresh, because a page may have created new buttons.
         context.frame_changed.connect(self._apply)
 
     def show_only(self, page: Sequence[str], controls: Collection[str]) -> None:

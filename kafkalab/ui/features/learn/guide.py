@@ -111,7 +111,8 @@ class Guide(QObject):
             return
         step = view.step
         needed = (*step.controls, *step.point.split()[:1])
-        # A confirmation dialog would cover the log just when the learner should be watching.
+        # Skip the confirmation if this step asks the learner to clean the log. The dialog would cover the log view while the learner should
+        # be watching it.
         self._context.questions.preconfirmed = ("clean_log",) if "clean" in needed else ()
         # Keep all controls available if the learner has to recover from an unexpected state, or from an error that cannot be corrected in
         # the step's form.
@@ -146,7 +147,7 @@ class Guide(QObject):
         if not self._is_page_pending or self.view is None:
             return
         step = self.view.step
-        # Clear the flag first: showing a page updates the model's views, which must not re-enter this code.
+        # Clear the flag first to prevent re-entry, because showing a page updates the views and can call this method again.
         self._is_page_pending = False
         if step.page and not show_sight(self._context, step.page):
             self._is_page_pending = True

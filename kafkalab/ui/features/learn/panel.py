@@ -88,7 +88,7 @@ class LessonPanel(QWidget):
         if len(self._choice_order) != (count := len(view.step.choices)):
             self._choice_order = random.sample(range(count), count)
         for field in () if self.form is None else self.form.fields:
-            # Once an edit has been applied, the field shows the cluster's current value again.
+            # Discard an edit once it has been applied, so that the field shows the cluster's current value again.
             if self.edits.get(field.name) == field.value:
                 del self.edits[field.name]
         if view.step.is_task and not (before is not None and before.step.is_task and before.index == view.index):
@@ -190,8 +190,8 @@ class LessonPanel(QWidget):
         return frame
 
     def _button(self, name: str, role: str = "") -> QPushButton:
-        """Create a button for an action. The button is not disabled if the action is disabled later, because Qt would then move the focus
-        to *Start again*.
+        """Create a button for an action. The button stays enabled even if the action is disabled later. Disabling a focused button would
+        make Qt move the focus to *Start again*.
         """
         action = self._context.registry[name]
         button = QPushButton(action.text(), autoDefault=True)

@@ -113,7 +113,9 @@ class Ring(QWidget):
 
 
 class Pointer(QObject):
-    """Positions the highlight ring. If the learner is on another page, the ring guides them back one click at a time."""
+    """Positions the highlight ring. If the learner is on another page, the ring highlights each control that they need to click to get
+    back.
+    """
 
     way_changed = Signal()
 

@@ -1,4 +1,4 @@
-"""Replays the key moment of a step in slow motion, then returns to the live view."""
+"""Replays the most important part of a lesson step in slow motion, then returns to the live view."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ from PySide6.QtCore import QObject
 from kafkalab.ui.bridge.player import SPEEDS, Player
 
 MARGIN_MS: Final = 300.0
-"""Extra cluster time to replay before and after the key moment, because telemetry arrives slightly after a condition becomes true."""
+"""Extra cluster time to replay before and after the requested time range. The margin is needed because telemetry arrives slightly after the
+change that it reports.
+"""
 LENGTH_MAX_MS: Final = 12_000.0
 SPEED_MAX: Final = 1 / 2
 

@@ -62,7 +62,7 @@ class _FiltersZnodes(Protocol):
 
 
 def node_named(word: str) -> Link:
-    """Convert a lesson's node argument to a link. The lesson passes ``none`` if the node is unknown, in which case the link points to a
+    """Convert a lesson's node argument to a link. The argument is ``none`` if the node is unknown. In that case, the link points to a
     nonexistent node id.
     """
     return Link.node(int(word) if word.isdecimal() else -1)

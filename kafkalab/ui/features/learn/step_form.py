@@ -16,7 +16,9 @@ from kafkalab.ui.widgets.basic import Chooser, label
 
 
 def submit_caption(form: FormView, node_name: Callable[[int], str]) -> str:
-    """Return the caption of the form's button. The caption omits editable values, because they could become outdated."""
+    """Return the caption of the form's button. The caption omits editable values, because the caption would be out of date once the learner
+    edits them.
+    """
     if form.command.name == "write":
         return tr("Send record")
     if form.command.name in ("change_program", "alter_topic"):

@@ -1,4 +1,4 @@
-"""The small diagrams on the lesson cards. They are painted, so they follow the theme and the display scale."""
+"""The small diagrams on the lesson cards. They are drawn in code, so that they adapt to the theme and the display scale."""
 
 from __future__ import annotations
 

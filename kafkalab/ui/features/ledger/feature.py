@@ -57,8 +57,8 @@ def install(context: WindowContext) -> None:
         open_count(context.stage.current, count.kind)
 
     def add_diagnoses() -> None:
-        # Register the ledger's diagnoses last. If two diagnoses are equally severe, the one registered first is shown. The ledger describes
-        # past events, which should not hide current problems.
+        # Register the ledger's diagnoses last. If two diagnoses are equally severe, the one registered first is shown. Ledger diagnoses
+        # describe past events, so they should not take precedence over current problems.
         for kind in (LinkKind.TOPIC, LinkKind.APPLICATION, LinkKind.GROUP):
             context.add_diagnosis(kind, partial(_diagnose, context))
 

@@ -1,5 +1,5 @@
-"""The Ledger tab. It shows record counts by outcome, and lists the offset ranges behind each count. Each range links to its records and its
-cause.
+"""The Ledger tab. It shows record counts by outcome, and lists the offset ranges that make up each count. Each range links to its records
+and its cause.
 """
 
 from __future__ import annotations

@@ -91,8 +91,8 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str
 
     fact, tone = _fact(node), theme.warn if node.obstacle else theme.muted
     if node.clock_offset_s and not node.is_down:
-        # Show the node's clock offset instead of the usual detail. The offset is more important, because it affects record and lease
-        # timestamps.
+        # If the node's clock is shifted, show the clock offset instead of the usual detail. The offset is more important, because it
+        # affects record and lease timestamps.
         fact, tone = "▲ " + tr("clock {offset}").format(offset=describe_offset(node.clock_offset_s)), theme.warn
     fact_width = min(text_width(fact, small) + 2, inner)
     draw_text(painter, line_rect(right - fact_width, rect.top() + 37.5, fact_width), fact, small, tone, RIGHT)

@@ -23,7 +23,7 @@ from kafkalab.ui.widgets.painting import colour, draw_text, hexagon, line_rect, 
 LEGEND_HEIGHT: Final = 22
 LEGEND_GAP: Final = 16.0
 HEXAGON: Final = "⬡"
-"""Drawn as a shape, because the fonts do not have this glyph."""
+"""This symbol is drawn as a shape, because the fonts have no glyph for it."""
 _TAGS: Final = {
     "T": translatable("blocked by a transaction"),
     "+": translatable("being added"),
@@ -34,8 +34,8 @@ _TAGS: Final = {
 
 
 def draw_row_names(painter: QPainter, layout: StageLayout, theme: Theme) -> None:
-    """Draw each row's label above the left end of the row. The labels must be repainted whenever the connection lines are redrawn, so this
-    function is designed to be called repeatedly.
+    """Draw each row's label above the left end of the row. Each label's background is cleared first, because the labels are painted again
+    whenever the connection lines are redrawn.
     """
     font = ui_font(tokens.FONT_SECONDARY_PX, semibold=True)
     kinds = " · ".join(dict.fromkeys(tr("ZooKeeper") if hexagon.node.is_zookeeper else tr("Controllers") for hexagon in layout.hexes))

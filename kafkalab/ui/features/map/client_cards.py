@@ -35,7 +35,8 @@ def draw_client(painter: QPainter, place: ClientPlace, layout: StageLayout, them
     facts = (client.subtitle or client.software or tr("connected")) if client.connections else tr("✕ not connected")
     if client.connections:
         access = (client.principal, client.exceeded_quota)
-        # Details that do not fit are dropped from the end. For a group, state and lag are more important than the principal.
+        # List the most important details first, because details that do not fit are dropped from the end. For a group, state and lag are
+        # more important than the principal.
         ranked = (facts, *access) if client.kind == "group" else (*access, facts)
         facts = FACT_SEPARATOR.join(filter(None, (client.exceeded_quota and tr("▲ throttled"), *ranked)))
     facts_tone = theme.warn if client.exceeded_quota else theme.muted

@@ -80,7 +80,7 @@ class ClusterView(PaintedView):
         super().__init__(model, parent)
         self.why_no_commands: Callable[[], str] = str
         self.has_traffic = True
-        """Whether the view offers demo traffic. False for a lesson's cluster."""
+        """Whether the view offers to start demo traffic. False for a lesson's cluster."""
         self._connectors: Mapping[str, ConnectorSign] = {}
         self.ringed_row = ""
         self.setAccessibleName(tr("Cluster"))
@@ -138,8 +138,8 @@ class ClusterView(PaintedView):
             if Part.RATES in change and self.isVisible():
                 for card in self.places.cards if self.model.ensemble.sessions else ():
                     self.update(session_area(card).toAlignedRect())
-                # Refresh now and cancel the timer, to avoid an extra wakeup. Samples arrive at the same interval as the timer, so this does
-                # not add refreshes.
+                # Refresh now and cancel the timer, to avoid an extra wakeup. The refresh rate stays the same, because rate samples arrive
+                # as often as the timer fires.
                 self._slow.stop()
                 self._refresh_slowly()
             elif stale.needs_paint and not self._slow.isActive() and self.isVisible():

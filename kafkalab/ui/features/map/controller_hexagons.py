@@ -22,7 +22,7 @@ from kafkalab.ui.theme.tokens import Theme
 from kafkalab.ui.widgets.painting import CENTRE, colour, draw_text, hexagon, line_rect, pen, text_width
 
 LAG_SHOWN_MIN: Final = 8
-"""The threshold for showing a follower's lag, in records. Followers are always a few records behind."""
+"""The minimum follower lag to display, in records. Smaller lags are hidden, because followers are always a few records behind."""
 
 
 def draw_quorum_lines(painter: QPainter, layout: StageLayout, leader_id: int, theme: Theme) -> None:
@@ -119,7 +119,7 @@ def outline_of(node: Node, theme: Theme, *, is_leader: bool) -> QPen:
 
 
 def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMember, theme: Theme) -> None:
-    # No label is needed: the legend and the tooltip explain the number.
+    # Draw the number without a label, because the legend and the tooltip explain it.
     words = format_offset(member.high_watermark)
     font = mono_font(9 if len(words) <= 8 and place.radius > 30 else 8)
     rect = line_rect(place.centre.x() - 32, place.centre.y() + 11, 64, 14)

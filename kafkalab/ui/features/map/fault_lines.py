@@ -128,7 +128,7 @@ def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
 
 
 def _pointing(words: str, course: Course, arrow: int) -> str:
-    """Add an arrow character to the label to show the fault's direction. This is needed because a short line has no room for an
+    """Add an arrow character to the label to show the fault's direction. The character is needed because a short line has no room for an
     arrowhead.
     """
     dx, dy = (course.end[0] - course.start[0]) * arrow, (course.end[1] - course.start[1]) * arrow

@@ -43,7 +43,8 @@ def install(context: WindowContext) -> None:
             "" if cluster.attachment or not cluster.client_count else clients,
             tr("active controller {id}").format(id=cluster.controller_id) if cluster.controller_id >= 0 else "",
         )
-        # Exclude these warnings from the cluster's diagnosis, so that they do not flag the cluster in the sidebar.
+        # Show application warnings only in the page header. If they were part of the cluster's diagnosis, the sidebar would show a warning
+        # symbol for the cluster itself.
         warnings = [Diagnosis.of_finding(finding) for finding in standing(cluster) if finding.is_warning and finding.application]
         offer = None if cluster.notice else offered()
         suggestion = None if offer is None else Diagnosis(offer.headline, actions=offer.actions, tone=Tone.MUTED)

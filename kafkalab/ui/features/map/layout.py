@@ -374,7 +374,7 @@ def _place_row(topic: Topic, node: Node, mode: RowMode, rect: QRectF, y: float, 
 def _place_hexes(layout: StageLayout, controllers: Sequence[Node], width: float, y: float, radius: float) -> None:
     if not controllers:
         return
-    # The label below a ZooKeeper server is centered, so reserve half a slot at each end of the row.
+    # The label below a ZooKeeper server is centered, so reserve half of the spacing between servers at each end of the row.
     gaps = max(len(controllers) - 1 + controllers[0].is_zookeeper, 1)
     layout.hex_spacing = spacing = min(HEX_SPACING, (width - 2 * MARGIN - 2 * radius) / gaps)
     left = width / 2 - spacing * (len(controllers) - 1) / 2

@@ -1,6 +1,7 @@
 """Suggestions for new users, shown on the cluster page.
 
-A suggestion disappears permanently once it is dismissed, its action is used anywhere, or the user connects their own client.
+A suggestion disappears permanently once the user dismisses it, performs the suggested action from anywhere in the app, or connects their
+own client.
 """
 
 from __future__ import annotations
@@ -38,8 +39,8 @@ def is_own_cluster(context: WindowContext) -> bool:
 def with_offers(notice: Notice | None, offered: Notice | None) -> Notice | None:
     """Combine the cluster's notice with the suggestions for new users.
 
-    If the notice has its own action links, it is shown alone. Otherwise, the suggestions are appended to the notice. The warning about a
-    busy machine is an example of a notice without links.
+    If the notice has its own action links, it is shown alone. Otherwise, the suggestions are appended to the notice. For example, they are
+    appended to the warning about an overloaded machine, which has no links.
     """
     if notice is None or offered is None or notice.actions:
         return notice or offered

@@ -61,8 +61,8 @@ class TourWords(NamedTuple):
 
 
 def spare_broker(cluster: ClusterModel, preferred_id: int = -1) -> Node | None:
-    """Find a broker that can be killed to demonstrate failover. The broker must lead a partition. After the kill, at least one other broker
-    and a majority of the controllers must still be running.
+    """Find a broker that can be killed to demonstrate failover. The broker must be the leader of at least one partition. After the kill, at
+    least one other broker and a majority of the controllers must still be running.
     """
     brokers, controllers = cluster.brokers, sum(node.is_controller for node in cluster.nodes.values())
     if cluster.health.level is not HealthLevel.HEALTHY or len(brokers) < 2:
@@ -198,7 +198,7 @@ class Tour(QDockWidget):
         self.next.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def _follow_record(self) -> None:
-        """Trace the newest record. This is skipped in the tour's first step, which only shows the topic."""
+        """Trace the newest record. In the tour's first step, only show the topic, without tracing a record."""
         if not self._flow.topic:
             self._flow.show_topic(_fullest_topic(self._context.cluster))
         if self.stop is TourStop.PRODUCERS:

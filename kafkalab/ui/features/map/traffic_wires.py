@@ -148,8 +148,8 @@ def _directions(client: Client, link: ClientLink, *, is_cut: bool) -> list[tuple
     if link.broken or is_cut:
         return [("broken", 0.0)]
     if not link.connections:
-        # The client has closed its connections. Its card remains briefly, but a connection line would suggest that the client is still
-        # connected.
+        # The client has closed its connections. Its card remains visible briefly, but no line is drawn, because a line would suggest that
+        # the client is still connected.
         return []
     flows = [("produce", link.produce_rate), ("fetch", link.fetch_rate)]
     # An idle connection line keeps the color of its client type, so that the line does not flicker when traffic pauses.

@@ -106,8 +106,8 @@ def _path(course: Course) -> QPainterPath:
 def _open_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
     """Return the points of a curve that are not hidden behind a card.
 
-    The result is cached, because many curves survive a new layout. When a client connects or disconnects, the lines between brokers do not
-    move, and other lines often return to earlier positions.
+    The result is cached, because many curves stay the same when the layout is recomputed. When a client connects or disconnects, the lines
+    between brokers do not move, and other lines often return to earlier positions.
     """
     points = course.walk(POINT_STEP_PX)
     for left, top, right, bottom in covers:

@@ -122,8 +122,8 @@ def _ask_about_removal(context: WindowContext, order: Order) -> None:
     from kafkalab.ui.shell.changes.change_dialog import confirm
 
     if (node := context.cluster.nodes.get(order.asked.values["node_id"])) is None:
-        # Do not send the command. The id may belong to a broker that the UI has not seen yet, and that broker would be removed without
-        # confirmation.
+        # Do not send the command. The id may belong to a broker that is not in the model yet, and the command would remove that broker
+        # without confirmation.
         context.tell(tr("There is no node {node_id}.").format(node_id=order.asked.values["node_id"]), error=True)
     elif not node.is_controller:
         RemoveBrokerDialog(context, node).open()

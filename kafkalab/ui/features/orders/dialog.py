@@ -20,14 +20,14 @@ SETTINGS_HINT: Final = "retention.ms=60000"
 
 
 class AnyCommandDialog(ChangeDialog):
-    """Asks for the arguments. An empty field means the command's default.
+    """Prompts for a command's arguments. If a field is left empty, the argument's default value is used.
 
     :param given: initial values by argument name.
     """
 
     def __init__(self, context: WindowContext, command: Command, given: Mapping[str, Any]) -> None:
         title = tr_message(command.title)
-        # Use the first word as the button label only for an English title, where that word is the verb.
+        # An English title starts with a verb, so its first word can serve as the button label. This does not work for translated titles.
         super().__init__(context, title, title.split()[0] if title == command.title else title, tr(command.marks.tip))
         self._command = command
         self._fields: dict[str, QWidget] = {}

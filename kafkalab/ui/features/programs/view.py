@@ -39,8 +39,8 @@ def _activity(program: ProgramStatus) -> str:
 
 
 class ProgramsView(StageView):
-    """The Built-in clients tab. Its data comes from the clients' own status reports. The tab ignores all cluster changes except updates to
-    the record ledger.
+    """The Built-in clients tab. Its data comes from the clients' own status reports. The only cluster changes that refresh the tab are
+    updates to the record ledger.
     """
 
     PARTS = (Part.LEDGER,)

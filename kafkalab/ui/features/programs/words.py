@@ -55,8 +55,8 @@ def _scope_of(program: ProgramStatus) -> Scope:
 
 
 def lost_of(program: ProgramStatus, cluster: ClusterModel) -> int:
-    """Return how many of a producer's acknowledged records were lost. Only the brokers know this, because the producer saw the writes
-    succeed.
+    """Return how many of a producer's acknowledged records were lost. The count comes from the brokers, because the producer cannot detect
+    that an acknowledged record was lost.
     """
     return sum(cluster.ledger.troubles(_scope_of(program), "lost").values())
 

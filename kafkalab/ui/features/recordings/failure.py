@@ -1,4 +1,4 @@
-"""When the recording of a failed test is opened, shows the page of the application that was involved in the failure."""
+"""Opens the page of the application involved in a test failure when the user opens that test's recording."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from kafkalab.ui.shell.parts.stage import CLIENT
 def involved_application(cluster: ClusterModel) -> Application | None:
     """Return the application that was most likely involved in a test failure, based on its warnings and errors.
 
-    If no application shows a problem, return the application that ran last. However, if only the cluster itself shows a problem, return
-    None.
+    If no application shows a problem, return the application that ran last. The exception is when the cluster itself has a problem, in
+    which case None is returned.
     """
     hit_by_rule = {hit.application for hit in cluster.events.find(RuleHit)}
 

@@ -55,7 +55,7 @@ def save(context: WindowContext, path: Path, *, contents: bool) -> None:
     assert history.recording is not None
     recording, attachment = history.recording.copy(), history.live.attachment
     if context.has_cluster:
-        # Read the initial nodes from the first checkpoint. It is the only checkpoint that shows which nodes were expected before any
+        # Read the initial nodes from the first checkpoint. Only that checkpoint has the list of expected nodes as it was before any
         # telemetry arrived.
         nodes = history.checkpoints[0].restore().nodes.values()
         recording.about = replace(

@@ -50,7 +50,7 @@ class FieldCompleter(Completer):
             self._offer()
 
     def _begun(self) -> str:
-        # Qt counts positions in UTF-16 units.
+        # Qt reports the cursor position in UTF-16 code units, so slice the encoded text.
         before = self._field.text().encode("utf-16-le", "replace")[: 2 * self._field.cursorPosition()]
         return begun_field(before.decode("utf-16-le", "replace"))
 

@@ -32,7 +32,7 @@ STARTS: Final = tuple(Start)
 
 
 class QueryBar(QWidget):
-    """The query fields. Topic and partition follow the UI selection, except for the metadata log."""
+    """The query fields. The topic and partition are taken from the current selection, unless the bar is used for the metadata log."""
 
     changed = Signal()
 

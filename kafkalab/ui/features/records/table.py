@@ -34,8 +34,8 @@ class RecordsTable(RowTable):
         self._empty_text = self._fitted_topic = ""
         self._held: list[Line | None] = []
         self._has_missing_lines = False
-        """Whether any visible rows were still loading when the table was last painted. If not, any rows that arrive later must be outside
-        the viewport.
+        """Whether any visible rows were still loading when the table was last painted. If so, the table must be repainted when more rows
+        arrive.
         """
         self._hold = QTimer(self, singleShot=True, interval=HOLD_MS)
         self._hold.timeout.connect(self._drop_held)
@@ -43,7 +43,7 @@ class RecordsTable(RowTable):
         self._metrics = QFontMetricsF(mono_font())
         self._advance = self._metrics.horizontalAdvance("0")
         self.set_theme(DARK)
-        # Lets Qt scroll by blitting, so that only new rows are painted.
+        # This attribute lets Qt scroll by copying pixels, so that only newly exposed rows need to be painted.
         self.viewport().setAttribute(Qt.WidgetAttribute.WA_OpaquePaintEvent)
         self.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerItem)
@@ -97,7 +97,7 @@ class RecordsTable(RowTable):
             self.viewport().update()
 
     def _keep_place(self, _parent: QModelIndex, first: int, last: int) -> None:
-        """Keep the visible rows in place when the live tail adds rows."""
+        """Keep the visible rows in place when new records are added in live tail mode."""
         bar = self.verticalScrollBar()
         if first == 0 and (bar.value() > 0 or self.selected_ranges()):
             self.updateGeometries()

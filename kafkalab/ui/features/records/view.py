@@ -173,7 +173,7 @@ class RecordsView(StageView):
             or records.is_live
             or records.status.problems
             or records.status.error
-            # Reading was stopped before the end offsets were known.
+            # This case occurs if reading was stopped before the end offsets were known.
             or (records.status.has_more and not records.status.total)
         ):
             return 0

@@ -138,7 +138,7 @@ class RequestDetail(QWidget):
 
     def _light_field(self, position: int) -> None:
         path = path_at(self.messages[self._side].fields, position)
-        # Select the key or value as a whole. Its decoded fields all share the same byte range, so a byte position cannot identify a single
-        # field.
+        # Select the key or value as a whole. All fields decoded from it have the same byte range, so a byte position cannot identify a
+        # single field.
         depth = next((at + 1 for at, node in enumerate(path) if node.record is not None and node.name in ("key", "value")), len(path))
         self.trees[self._side].choose(path[:depth])

@@ -1,5 +1,5 @@
 """The bar above a request list. It contains the filter field, example filters, and a toggle between the list and the sequence diagram.
-While the user is tracing the requests related to an item, the item's title replaces the filter.
+While the user is tracing a record, rebalance or transaction, a title replaces the filter field.
 """
 
 from __future__ import annotations

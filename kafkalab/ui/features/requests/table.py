@@ -27,7 +27,7 @@ from kafkalab.ui.widgets.table_menu import copy_rows
 
 PADDING: Final = 8
 WIDTHS: Final = (108, 150, 60, 170, 200, 200, 68)
-NARROW_BELOW: Final = 900  # In pixels. Below this width, the default column widths leave too little room for text.
+NARROW_BELOW: Final = 900  # The width in pixels below which the default column widths leave too little room for text.
 NARROW_WIDTHS: Final = {CLIENT: 104, API: 126}
 
 
@@ -92,7 +92,7 @@ class RequestsTable(RowTable):
 
     @property
     def rows_below(self) -> int:
-        """The number of newer rows below the visible area."""
+        """The number of rows below the visible area. These rows hold newer requests."""
         return self.verticalScrollBar().maximum() - self.verticalScrollBar().value()
 
     def begin(self, rows: list[Row], *, at_top: bool = False) -> None:

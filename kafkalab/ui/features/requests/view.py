@@ -36,8 +36,8 @@ from kafkalab.ui.widgets.saving import PROGRESS_AFTER_MS
 
 FOLLOW_ACTIONS: Final = ("requests.follow_record", "requests.follow_rebalance", "requests.follow_transaction")
 LIST_SHARES: Final = ((53, 47), (66, 34))
-"""How the height is split between the request table and the detail view, in percent. The first pair applies to the list, and the second to
-the sequence diagram.
+"""The heights of the request table and the detail view, as percentages of the total height. The first pair applies to the list, and the
+second to the sequence diagram.
 """
 
 
@@ -55,7 +55,7 @@ class RequestsView(QWidget):
         self._of_client = of_client
         self._listing = RequestListing("")
         self._shown: object = None
-        """Identifies the source of the table's rows. Rows from another source start a new list."""
+        """Identifies the source of the table's rows. When the source changes, the list is replaced instead of being updated."""
         self._asked_s = 0.0
         self._had_lanes = False
         self.model = RequestsModel(wording)

@@ -31,8 +31,8 @@ class Victim(NamedTuple):
 
 
 def of_group(cluster: ClusterModel, group: Group) -> Victim:
-    """Build the rule conditions for injecting a fault into a group. The leader change fault matches Fetch requests, which have no group id,
-    so this fault instead targets the first member with an assignment.
+    """Build the rule conditions for injecting a fault into a group. The leader change fault applies to Fetch requests, which have no group
+    id. That fault therefore targets the first member that has an assignment.
     """
     own = {"group": group.group_id}
     if group.is_share_type:

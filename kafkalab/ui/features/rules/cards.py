@@ -180,7 +180,7 @@ class RuleBanners(_Cards):
         self.refresh()
 
     def apply(self, changes: ChangeSet) -> None:
-        """Refresh even while hidden, because the widget hides itself when empty."""
+        """Refresh even while hidden. The widget hides itself when it is empty, and must reappear when a rule is added."""
         if changes.touches(*self.PARTS):
             self.refresh()
 
@@ -192,7 +192,7 @@ class RuleBanners(_Cards):
         self._show_cards(sorted([*live, *ended][:BANNERS_MAX], key=rules.index))
         self.more.setText(trn("{n} more rule is active", "{n} more rules are active", max(0, len(live) - BANNERS_MAX)))
         self.more.setVisible(len(live) > BANNERS_MAX)
-        # Qt would show a widget that has no parent as a top-level window.
+        # Do not show the widget until it has a parent, because Qt would show it as a top-level window.
         if self.parent() is not None or not self.cards:
             self.setVisible(bool(self.cards))
 

@@ -39,7 +39,9 @@ _EFFECTS: Final[Mapping[Effect, tuple[str, Mapping[str, Any]]]] = {
     Effect.EXPIRE: (translatable("Expire the member's session"), {"expire": True}),
     Effect.FENCE: (translatable("Fence the producer"), {"fence": True}),
 }
-"""Maps each kind of injected fault to its title and the rule fields that it sets. The error code in these fields is valid for every API."""
+"""Maps each kind of injected fault to its title and the rule fields that it sets. Where these fields include an error code, the code is
+valid for every API.
+"""
 
 
 class RuleDialog(ChangeDialog):
@@ -59,7 +61,7 @@ class RuleDialog(ChangeDialog):
             super().__init__(context, tr("Edit rule {rule}").format(rule=replaces), tr("Update rule"), note, width=560)
         self._replaces = replaces
         self._exact: dict[tuple[str, object], object] = {}
-        """The exact values of numbers that the form shows rounded, keyed by field name and displayed value."""
+        """The exact values of numbers that are rounded for display in the form, keyed by field name and displayed value."""
         self._is_built = False
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self._add_conditions(start)

@@ -210,7 +210,7 @@ class HeldView(StageView):
         super().refresh()
         cluster = self._context.cluster
         rows = [HeldRow(held, cluster.now_ms) for held in sorted(cluster.held.values(), key=lambda held: held.id)]
-        # Rewinding must not discard the edits of a request that is still held.
+        # Check the live model as well as the displayed model, so that rewinding does not discard the edits of a request that is still held.
         for gone in self._editors.keys() - {
             held.id for model in (cluster, self._context.player.history.live) for held in model.held.values()
         }:

@@ -20,7 +20,7 @@ def diff_lines(old: str, new: str) -> list[str]:
     If there are more than LINES_MAX lines, unchanged lines are omitted first. If the result is still too long, it is truncated.
     """
     before, after = old.rstrip().split("\n"), new.rstrip().split("\n")
-    # Appending a JSON member adds a comma to the previous line, which is not a change to the schema.
+    # Ignore trailing commas. Appending a JSON member adds a comma to the previous line, and that line should not be reported as changed.
     changes = SequenceMatcher(None, [line.rstrip(",") for line in before], [line.rstrip(",") for line in after]).get_opcodes()
     removed = sum(end - start for kind, start, end, _, _ in changes if kind != "equal")
     folds = len(changes) > 1 and len(after) + removed > LINES_MAX

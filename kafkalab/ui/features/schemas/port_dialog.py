@@ -13,7 +13,7 @@ PORT_MAX: Final = 65_535
 
 
 class PortDialog(FormDialog):
-    """Emits the port in ``succeeded``. Zero selects a free port."""
+    """Prompts for a port and emits it with the ``succeeded`` signal. Port 0 selects any free port."""
 
     def __init__(self, parent: QWidget) -> None:
         super().__init__(

@@ -53,7 +53,7 @@ _SETTINGS: Final[tuple[Column[Setting], ...]] = (
 
 
 class SettingsEditor(StageView):
-    """The config editor. Edits are kept per topic and config, and take effect only on Apply."""
+    """The config editor. Pending edits are stored for each topic and config, and take effect only when the user clicks *Apply*."""
 
     PARTS = (Part.TOPICS, Part.RATES)
     FIRST: ClassVar[tuple[str, ...]]
@@ -120,7 +120,7 @@ class SettingsEditor(StageView):
         self.table.setColumnHidden(4, not is_stacked)
 
     def refresh(self) -> None:
-        """Follow the selected topic, and pick up changes made by other clients."""
+        """Switch to the selected topic, and load any changes made by other clients."""
         super().refresh()
         if (topic := self._subject()) != self._topic:
             self._topic, self._refusal = topic, ""

@@ -39,7 +39,7 @@ def ask_to_alter(context: WindowContext, order: Order) -> None:
         try:
             loss = loss_by(context, topic, settings, changes)
         except ValueError:
-            loss = ""  # Non-numeric retention limit: the broker will reject the changes.
+            loss = ""  # The retention limit is not a number. The broker will reject the changes, so no data can be lost.
         if loss:
             order.withdraw()
             confirm_settings(context, topic, changes, loss).accepted.connect(partial(push_undo, context, topic, settings, changes))

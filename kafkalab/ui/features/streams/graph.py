@@ -41,7 +41,7 @@ class TopologyClues(NamedTuple):
     subtopologies: tuple[SubtopologyFacts, ...] = ()
     processors: tuple[ProcessorFacts, ...] = ()
     outputs: tuple[str, ...] = ()  # output topics not attributed to a sub-topology
-    changelogs: tuple[tuple[str, int], ...] = ()  # (topic, partition count) where the sub-topology is unknown
+    changelogs: tuple[tuple[str, int], ...] = ()  # (topic, partition count) for changelogs whose sub-topology is unknown
     global_topics: tuple[str, ...] = ()
 
 
@@ -115,7 +115,8 @@ class _GraphBuilder:
                 self._add(node, **{"reads" if processor.role == "source" else "writes": processor.topics}),
                 processor,
             )
-        # Global stores, and tables in an optimized topology, are restored from their source topic.
+        # Find source topics that also serve as changelogs. Global stores, and tables in an optimized topology, are restored from their
+        # source topic.
         own_topics = {(part.subtopology_id, topic) for part in parts for topic in part.changelogs if topic in part.source_topics}
         restored_from: dict[GraphNode, str] = {}
         for node, processor in described.values():

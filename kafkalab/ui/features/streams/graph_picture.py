@@ -58,7 +58,7 @@ class GraphPicture(ZoomablePicture):
         for area, path, end in self._paths:
             if area.intersects(in_sight):
                 self._draw_edge(painter, path, is_use=end.kind == "store")
-        # Arrow keys can also move to nodes outside the viewport.
+        # Also add hit regions for nearby nodes outside the viewport, so that the arrow keys can reach those nodes.
         in_reach = in_sight.adjusted(-in_sight.width(), -in_sight.height(), in_sight.width(), in_sight.height())
         for node, box in self.placed.boxes.items():
             if (rect := QRectF(*box)).intersects(in_reach):

@@ -4,8 +4,8 @@ Each column is divided into horizontal layers. A node's layer is the length of t
 layers gets a waypoint in each of them, so that it never crosses a node. The layout then makes alternating downward and upward passes, which
 move each node toward the mean position of its neighbors.
 
-Edges that lead backward or to another column take a detour. They run to the bottom of their column, up through the space between the
-columns, and then horizontally above the columns.
+Edges that lead backward or to another column are routed around the columns. They run to the bottom of their column, up through the space
+between the columns, and then horizontally above the columns.
 """
 
 from __future__ import annotations
@@ -26,12 +26,14 @@ GAP: Final = 16
 LABEL_GAP: Final = 30
 """The gap between two layers when an edge between them is labeled with its rate and lag."""
 SLOPE_MIN, SLOPE_GAP_MAX = 1 / 6, 56
-"""The gap between layers is widened for slanted edges, because nearly horizontal edges are hard to tell apart."""
+"""The gap between layers is widened to keep edges from becoming nearly horizontal, because such edges are hard to tell apart."""
 TITLE_HEIGHT: Final = 26
 LANE: Final = 6
 """The spacing between parallel edges."""
 WAYPOINTS_MAX: Final = 10_000
-"""The maximum number of waypoints, which can grow quadratically with the node count. Beyond this limit, edges are drawn straight."""
+"""The maximum number of edge waypoints. The number needed can grow quadratically with the node count. Beyond this limit, edges are drawn
+straight.
+"""
 
 Point = tuple[float, float]
 Edge = tuple[GraphNode, GraphNode]

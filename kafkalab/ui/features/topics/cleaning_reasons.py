@@ -14,8 +14,8 @@ from kafkalab.ui.model.timeline.voice import WindowVoice
 from kafkalab.ui.theme.formats import format_bytes
 
 CENTURY_MS: Final = 100 * 365 * 86_400_000
-"""Log cleanup delays of this magnitude are treated as "never". Kafka has no special value for "never" in those configs, so users set a huge
-number.
+"""Log cleanup delays of about a century or more are treated as "never". Kafka's configs for these delays have no special value for "never",
+so users set a huge number instead.
 """
 
 

@@ -24,7 +24,8 @@ def topic_heading(context: WindowContext) -> Heading:
     """Build the page header, with the topic's partition count, replication settings, size and traffic."""
     if (topic := context.cluster.topics.get(context.topic)) is None:
         return Heading(tr("Topic"))
-    # An attached cluster does not report which records compaction has removed.
+    # For an attached cluster, the count may be only an upper bound, because the cluster does not report which records compaction has
+    # removed.
     records, is_upper_bound = count_records(topic, may_be_compacted=context.cluster.attachment is not None)
     rate = sum(partition.records.rate for partition in topic.partitions.values())
     facts = (

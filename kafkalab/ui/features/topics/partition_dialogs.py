@@ -99,7 +99,9 @@ class DeleteRecordsDialog(ChangeDialog):
         self._topic, self._everything = topic, everything
         self._failure = ""
         self._keeps_counting = everything
-        """Whether to keep refreshing the record count. Emptying a topic also deletes records that are written while the dialog is open."""
+        """Whether to keep refreshing the record count. The count must stay current when emptying a topic, because records written while the
+        dialog is open are deleted too.
+        """
         self._query = Query(context, self, lambda reason: self._show([], reason))
         self.before = text_field(tr("Delete before"), tr("an offset, or a time such as 2 h ago"), 300)
         self.partition = Chooser(tr("Partition"))

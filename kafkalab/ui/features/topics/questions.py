@@ -35,7 +35,7 @@ def ask_to_delete_records(context: WindowContext, order: Order) -> None:
 
 
 def ask_to_clean(context: WindowContext, order: Order) -> None:
-    """Show what retention and compaction will delete. If there is nothing to delete, the broker's error explains why."""
+    """Show what retention and compaction will delete. If there is nothing to delete, the error returned by the broker gives the reason."""
     cluster, values = context.cluster, order.asked.values
     topic = cluster.topics.get(values["topic"])
     loss = "" if topic is None else cleaning_loss_words(topic, values["partition"], cluster.groups.values(), cluster.now_ms)

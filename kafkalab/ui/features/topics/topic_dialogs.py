@@ -124,7 +124,7 @@ def ask_to_delete(context: WindowContext, name: str) -> None:
         return
     partitions = topic.sorted_partitions
     count = count_records(topic, may_be_compacted=context.cluster.attachment is not None)
-    # Records that are not committed yet are deleted too.
+    # Include uncommitted records in the count, because they are deleted too.
     records = max(0, count.records) + sum(max(0, partition.log_end_offset - max(0, partition.high_watermark)) for partition in partitions)
     size = sum(replica.size_bytes for partition in partitions for replica in partition.replicas.values())
     readers = sorted(group.group_id for group in context.cluster.groups.values() if any(tp.topic == name for tp in group.partitions))

@@ -26,7 +26,9 @@ SETTLE_MS: Final = 250
 
 
 def rate_of(step: int) -> int:
-    """The rate at a slider step. The scale is logarithmic, so that 10 and 10,000 can both be set precisely."""
+    """Convert a slider position to a rate. The scale is logarithmic, so that rates of both 10 and 10,000 records per second can be set
+    precisely.
+    """
     rate: float = RATE_MIN * (RATE_MAX / RATE_MIN) ** (step / STEPS)
     if rate < 20:
         return round(rate)
@@ -35,7 +37,7 @@ def rate_of(step: int) -> int:
 
 
 def step_of(rate: float) -> int:
-    """The slider step for a rate."""
+    """Convert a rate to a slider position."""
     rate = min(max(rate, RATE_MIN), RATE_MAX)
     return round(STEPS * math.log(rate / RATE_MIN) / math.log(RATE_MAX / RATE_MIN))
 

@@ -112,7 +112,7 @@ def _trace_state(cluster: ClusterModel, tracer: Tracer, link: Link, at_ms: float
             election = tracer.election(link.name, link.partition, at_ms)
             bands = [band for band in cluster.failover.bands.get(TopicPartition(link.name, link.partition), ()) if band.start_ms <= at_ms]
             if len(bands) > 1 and bands[-1].is_gap and (election is None or election.new_leader >= 0):
-                # The controller has not noticed yet that the leader is gone.
+                # The leader is unavailable, but the controller has not detected the failure yet.
                 tracer.silence(bands[-2].leader, None, bands[-1].start_ms, until_ms)
             elif not tracer.trace(election):
                 tracer.tell(history.latest(ev.TopicCreated, at_ms, lambda candidate: candidate.topic == link.name))

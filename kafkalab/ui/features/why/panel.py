@@ -31,8 +31,8 @@ from kafkalab.ui.widgets.painting import colour, pen
 DOT: Final = QPointF(8, 13)
 DOT_RADIUS: Final = 3.5
 REPORTED_WITHIN_MS: Final = 600.0
-"""Some steps of an explanation have no event, and become visible only with the next periodic telemetry update. When the user clicks such a
-step, the UI seeks this far past the step's time.
+"""Some steps of an explanation have no corresponding event, so their effect appears in the model only after the next periodic telemetry
+update. When the user clicks such a step, the UI seeks this far past the step's time.
 """
 
 
@@ -164,8 +164,8 @@ class WhyPanel(StageView):
 
     def _follow(self, row: StepRow) -> None:
         context, step = self._context, row.step
-        # Remember the current time, so that the explanation is not rebuilt after the rewind. The rewound model does not contain the later
-        # events.
+        # Remember the current time, so that the explanation is not rebuilt after the rewind. A rebuilt explanation would be incomplete,
+        # because the rewound model does not contain the later events.
         self._answered_ms = max(self._answered_ms, context.cluster.now_ms)
         context.show_moment(step.at_ms if step.event else min(step.at_ms + REPORTED_WITHIN_MS, self._answered_ms))
         thing = step.thing

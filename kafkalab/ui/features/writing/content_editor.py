@@ -45,7 +45,7 @@ def _for_editing(content: bytes, choice: FormatChoice) -> _Loaded:
             text = json_beginning(decoded.data, EDITED_LENGTH_MAX + 1, indent=2)
         line_break = "\r\n" if 0 < text.count("\r\n") == text.count("\n") else "\n"
         shown = Typed(text.replace(line_break, "\n"), decoded.choice)
-        # The format is reported as hex if the data cannot be re-encoded, for example Protobuf without a schema.
+        # The decoder reports the format as hex if the decoded data could not be encoded again, as with Protobuf data that has no schema.
         if kind is FormatKind.HEX or _CHANGED_BY_QT.search(shown.text):
             shown = Typed(HEX.decode(content).text, HEX.choice)
         if len(shown.text) <= EDITED_LENGTH_MAX:
@@ -58,7 +58,8 @@ class _TextEdit(QPlainTextEdit):
 
     def __init__(self) -> None:
         super().__init__(tabChangesFocus=True)
-        # Word wrapping would take seconds per keystroke on a long line without spaces, such as base64 data.
+        # Wrap at any character. Wrapping at word boundaries would take seconds per keystroke on a long line without spaces, such as base64
+        # data.
         self.setWordWrapMode(QTextOption.WrapMode.WrapAnywhere)
 
     def insertFromMimeData(self, source: QMimeData) -> None:
@@ -141,7 +142,7 @@ class ContentEditor(QWidget):
         self._jobs.start(lambda job: open_format(typed.choice).example(), owner=self, on_result=insert, on_error=self._show_failure)
 
     def _as_typed(self) -> Typed:
-        # toPlainText would turn no-break spaces into spaces.
+        # Use toRawText, because toPlainText would convert non-breaking spaces to ordinary spaces.
         return Typed(self.text.document().toRawText().replace("\u2029", "\n"), self.format.choice())
 
     def _allow_editing(self, is_allowed: bool) -> None:

@@ -147,7 +147,7 @@ class ZooKeeperView(StageView):
         self.path.set_text(path)
         value = "" if znode is None or not znode.value else znode.value + "…" * (znode.size_bytes > VALUE_REPORTED_BYTES_MAX)
         zxids = "" if znode is None else f"czxid {hexadecimal(znode.created_zxid)}  mzxid {hexadecimal(znode.modified_zxid)}"
-        # Setting the same text again would clear the user's selection.
+        # Set the text only if it has changed, because setting it clears the user's selection.
         if self.value.toPlainText() != (value := visible_lines(value)):
             self.value.setPlainText(value)
         self.value.setVisible(bool(value))

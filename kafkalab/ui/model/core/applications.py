@@ -64,7 +64,7 @@ class Application:
     writes: dict[str, TopicTraffic] = field(default_factory=dict)  # keyed by topic name
     reads: dict[str, TopicTraffic] = field(default_factory=dict)
     seen_ms: float = 0.0  # when the application was last seen running
-    recent_instances: tuple[str, ...] = ()  # used to count runs if ``summary`` is None
+    recent_instances: tuple[str, ...] = ()  # used to count the application's runs if ``summary`` is None
     instances_seen: int = 0
 
     @property

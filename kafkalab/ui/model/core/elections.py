@@ -73,7 +73,7 @@ class LeaderElection:
     method: str  # a key of :data:`METHODS`, or empty if it was not reported
     cause: str
     gap_ms: float = -1.0  # leaderless time before this election; -1 if none was observed
-    lost: int = -1  # committed records missing on the new leader, -1: unknown
+    lost: int = -1  # number of committed records missing on the new leader; -1 if unknown
 
     @property
     def sign(self) -> Method:

@@ -43,9 +43,9 @@ class SessionSign(NamedTuple):
 class Ensemble:
     """The state of the ZooKeeper ensemble; empty in a cluster without ZooKeeper."""
 
-    leader_id: int = -1  # -1: no leader has a majority
+    leader_id: int = -1  # -1 if no leader has the support of a majority
     epoch: int = 0
-    controller_id: int = -1  # the broker that acts as controller, -1: none
+    controller_id: int = -1  # the id of the broker that acts as controller; -1 if none
     controller_epoch: int = 0
     members: dict[int, zk.EnsembleLevel] = field(default_factory=dict)  # the running servers
     clients: dict[int, zk.ZkClientsLevel] = field(default_factory=dict)  # keyed by server id

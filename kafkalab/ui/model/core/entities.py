@@ -56,7 +56,7 @@ class Node:
     broker_epoch: int = -1
     fenced: bool = False
     fenced_at_ms: float = -1.0  # when the broker was fenced; -1 if it was never fenced or has since been unfenced
-    has_replicas: bool = False  # includes internal topics, unlike the three counts below
+    has_replicas: bool = False  # considers internal topics too, unlike the three counts below
     leads: int = 0  # number of partitions that this node currently leads
     hosts: int = 0  # number of partitions with a replica on this node
     in_sync: int = 0  # number of partitions whose ISR includes this node, as leader or follower
@@ -70,7 +70,7 @@ class Node:
     requests: RateMeter = field(default_factory=RateMeter)
     connections: int = 0
     reported_at_ms: float = 0.0  # when the node last reported its counters
-    reports_since_ms: float = 0.0  # start of the current uninterrupted period of counter reports from the node
+    reports_since_ms: float = 0.0  # the time since which the node has reported its counters without interruption
     bad_input: tuple[tuple[str, int], ...] = ()
     logs: LogsLevel | None = None  # progress of opening logs at startup, or of closing them at shutdown
     obstacle: str = ""  # why a starting broker cannot register, in a few words
@@ -145,7 +145,7 @@ class Vote:
 class Quorum:
     """The controller quorum: its leader, its epoch and its members."""
 
-    leader_id: int = -1  # the active controller, -1: none
+    leader_id: int = -1  # the id of the active controller; -1 if none
     epoch: int = 0
     members: dict[int, QuorumMember] = field(default_factory=dict)  # voters and observers, keyed by node id
     votes: deque[Vote] = field(default_factory=lambda: deque(maxlen=64))
@@ -188,7 +188,7 @@ class Replica:
     believes_it_leads: bool = False  # whether the replica's own broker considers it the leader
     believed_isr: tuple[int, ...] = ()  # the broker's own view of the ISR while it acts as leader
     log_start_offset: int = 0
-    log_end_offset: int = -1  # -1: not reported yet
+    log_end_offset: int = -1  # -1 if not reported yet
     high_watermark: int = -1
     size_bytes: int = 0
     segments: int = 0
@@ -199,7 +199,7 @@ class Replica:
     outline: OutlineLevel = NO_OUTLINE  # leader epochs, transactions, offset gaps and log cleaner state
     lag: int = 0  # number of records behind the leader's log end offset
     left_isr_at_ms: float = -1.0  # when the replica last left the ISR; -1 while in the ISR
-    offline_since_ms: float = -1.0  # -1: not offline
+    offline_since_ms: float = -1.0  # -1 if the replica is not offline
 
 
 @dataclass(slots=True)
@@ -208,7 +208,7 @@ class Partition:
 
     topic: str
     partition: int
-    leader: int = -1  # as committed by the controller, -1: none
+    leader: int = -1  # the leader id committed by the controller; -1 if none
     leader_epoch: int = -1
     previous_leader_epoch: int = -1
     partition_epoch: int = -1
@@ -221,18 +221,19 @@ class Partition:
     removing: tuple[int, ...] = ()  # replicas that will be removed when the reassignment completes
     recovering: bool = False  # the leader was elected uncleanly and has not recovered yet
     election: LeaderElection | None = None  # the latest observed election
-    elected_at_ms: float = -1.0  # when the current leader was elected, -1: not seen
+    elected_at_ms: float = -1.0  # when the current leader was elected; -1 if the election was not observed
     leader_lost_at_ms: float = -1.0  # When the leader's node became unavailable, or -1 if the leader is available or has been replaced.
     is_leader_unaware: bool = False  # the elected broker is running but does not act as leader yet
-    uncommitted_since_ms: float = -1.0  # when pending records started waiting for the next commit; -1 if none are pending
+    # When the current wait for the high watermark to advance started; -1 if there are no uncommitted records.
+    uncommitted_since_ms: float = -1.0
     is_stalled: bool = False  # records have remained uncommitted long enough to affect producers
     awaited_offset: int = -1  # the offset used to measure commit latency; -1 if none
     awaited_since_ms: float = -1.0
     slow_commit_ms: float = 0.0  # duration of the latest commit if it was slow, otherwise 0
     slow_commit_at_ms: float = -1.0
     replicas: dict[int, Replica] = field(default_factory=dict)  # keyed by broker id, in the order of replica_ids
-    records: SteadyRateMeter = field(default_factory=SteadyRateMeter)  # records per second, from the leader's log end
-    appended: SteadyRateMeter = field(default_factory=SteadyRateMeter)  # bytes per second, from the leader's log size
+    records: SteadyRateMeter = field(default_factory=SteadyRateMeter)  # records per second, computed from the leader's log end offset
+    appended: SteadyRateMeter = field(default_factory=SteadyRateMeter)  # bytes per second, computed from the leader's log size
     last_stable_offset: int = -1  # the offset up to which READ_COMMITTED consumers can read; -1 if not reported
     open_producer_id: int = -1  # the producer whose open transaction blocks the last stable offset; -1 if none
     held_since_ms: float = -1.0  # when the open transaction started to block the last stable offset
@@ -435,7 +436,7 @@ class GroupPartition:
 
     topic: str
     partition: int
-    committed: int = -1  # the committed offset, -1: none
+    committed: int = -1  # the committed offset; -1 if none
     commit_ms: int = -1
     metadata: str = ""
     sampled: tuple[int, int] = (-1, -1)  # the committed offset and the high watermark from which the lag was computed
@@ -443,7 +444,7 @@ class GroupPartition:
     lag_ms: float = 0.0  # the time since ``behind_since_ms``
     behind_since_ms: float = -1.0  # When the high watermark passed the committed offset, or -1 if there is no lag.
     member_id: str = ""  # the member that this partition is assigned to; empty if unassigned
-    lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # time, lag, behind_since_ms
+    lag_changes: Trail = field(default_factory=partial(Trail, "dqd", HISTORY_POINTS_MAX))  # rows of (time, lag, behind_since_ms)
 
 
 @dataclass(slots=True)
@@ -463,13 +464,14 @@ class Group:
     protocol: str = ""
     leader_id: str = ""
     members: tuple[GroupMemberLevel, ...] = ()
-    partitions: dict[TopicPartition, GroupPartition] = field(default_factory=dict)  # assigned, or with a committed offset
+    # Partitions that are assigned to a member or have a committed offset.
+    partitions: dict[TopicPartition, GroupPartition] = field(default_factory=dict)
     lag: int = 0
     lag_ms: float = 0.0  # the maximum over all partitions
-    is_lag_ms_lower_bound: bool = False  # the records were written before the app started sampling
-    rebalance_began_ms: float = -1.0  # start of the current rebalance, -1: none
+    is_lag_ms_lower_bound: bool = False  # True if the lag includes records that were written before the app started sampling
+    rebalance_began_ms: float = -1.0  # when the current rebalance started; -1 if the group is not rebalancing
     is_orphaned: bool = False  # the coordinator is unavailable and not yet replaced; the other fields keep their last values
-    last_rebalance_ms: float = -1.0  # duration of the last rebalance, -1: none seen
+    last_rebalance_ms: float = -1.0  # duration of the last rebalance; -1 if none was observed
     lag_history: TimeSeries = field(default_factory=TimeSeries)
     sample_times: Trail = field(default_factory=partial(Trail, "d", HISTORY_POINTS_MAX))
     committed_count: int = 0  # number of partitions with a committed offset; ``lag_history`` covers only those partitions

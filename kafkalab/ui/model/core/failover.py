@@ -55,7 +55,7 @@ class Band:
 class Wait:
     """A period during which a partition had a leader but acks=all writes were blocked."""
 
-    silent: tuple[int, ...]  # the unresponsive ISR members; empty: the followers were too slow
+    silent: tuple[int, ...]  # the unresponsive ISR members; empty if the followers were only slow
     start_ms: float
     end_ms: float = -1.0  # -1 while still ongoing
 

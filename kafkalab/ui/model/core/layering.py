@@ -8,7 +8,7 @@ from itertools import pairwise
 from typing import Final, TypeVar
 
 SWEEPS: Final = 5
-"""The number of passes over the layers of the graph. The passes alternate in direction, and an odd count makes the last pass run
+"""The number of passes over the layers of the graph. The passes alternate in direction, and the count is odd so that the last pass runs
 downward.
 """
 

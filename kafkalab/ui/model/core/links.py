@@ -37,7 +37,7 @@ class LinkKind(StrEnum):
     FAILOVER = "failover"
     LINK = "link"
     PLACE = "place"
-    FINDING = "finding"  # used only by diagnosis buttons; a finding is never selected
+    FINDING = "finding"  # used only by the buttons of a diagnosis, because findings cannot be selected
 
 
 _NAMES: Final = {

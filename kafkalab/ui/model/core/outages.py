@@ -10,7 +10,7 @@ from kafkalab.ui.model.core.elections import LeaderElection
 from kafkalab.ui.model.core.failover import FIRST_WRITE_WINDOW_MS
 
 SEVERAL_WITHIN_MS: Final = 60_000.0
-"""If several broker outages start within this time, each outage is labeled with the broker's name."""
+"""If several broker outages start within this time, each outage is labeled with its broker's name so that they can be told apart."""
 
 
 @dataclass(slots=True)

@@ -10,12 +10,12 @@ SAMPLE_INTERVAL_MS: Final = 250.0
 WINDOW_SAMPLES: Final = 4
 """The number of samples that a rate is averaged over. Together they cover one second."""
 HISTORY_POINTS_MAX: Final = 480
-"""Two minutes of samples."""
+"""The number of samples to keep. Together they cover two minutes."""
 SPARSE_WINDOW_MS: Final = 30_000.0
 """The longest period over which sparse traffic is averaged. After a pause of this length, every rate is 0."""
 SPARSE_ARRIVALS_MAX: Final = 12
 MISSED_ARRIVALS_MAX: Final = 3
-"""Sparse traffic is considered stopped once a pause reaches this multiple of the mean interval between arrivals."""
+"""Sparse traffic is considered stopped once a pause reaches this multiple of the mean interval between increases of the counter."""
 
 
 def is_sample_due(sampled_at_ms: float, now_ms: float) -> bool:
@@ -73,7 +73,8 @@ class RateMeter:
         self._deltas = (*self._deltas, self._pending)[-WINDOW_SAMPLES:]
         self._spans = (*self._spans, span_ms)[-WINDOW_SAMPLES:]
         self._pending = 0
-        # An idle meter takes no samples, so its first window is incomplete. Dividing by that short time would overestimate the rate.
+        # An idle meter takes no samples, so the first window after an idle period is incomplete. Divide by the full window length, because
+        # a shorter time would overestimate the rate.
         shortest_ms = WINDOW_SAMPLES * SAMPLE_INTERVAL_MS if len(self._spans) < WINDOW_SAMPLES else 1.0
         self.rate = sum(self._deltas) * 1000.0 / max(sum(self._spans), shortest_ms)
         return self.rate

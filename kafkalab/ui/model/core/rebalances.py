@@ -42,8 +42,8 @@ class RebalanceLog:
         self.rebalances: deque[Rebalance] = deque(maxlen=REBALANCES_KEPT_MAX)
         self._members: dict[str, MemberStep] = {}
         self._stored: set[str] = set()
-        """The member ids at the end of the last rebalance. A classic group persists only these members, so a new coordinator does not know
-        about members that joined later.
+        """The member ids at the end of the last rebalance. A classic group persists only these members, so members that joined later are
+        lost when the coordinator changes.
         """
         self._generation = 0
         self._coordinator_epoch = -1
@@ -98,8 +98,8 @@ class RebalanceLog:
             self._stored = set(self._members)
 
     def _forgotten(self) -> list[MemberStep]:
-        """Return a "gone" step for each member that was lost when the group changed coordinator. These are the members whose first
-        JoinGroup request was still pending on the previous coordinator. Their clients rejoin with new member ids.
+        """Return a "gone" step for each member that was dropped when the group moved to a new coordinator. These are the members whose
+        first JoinGroup request was still pending on the previous coordinator. Their clients rejoin with new member ids.
         """
         return [MemberStep(key, "gone") for key, member in self._members.items() if member.phase == "joining" and key not in self._stored]
 

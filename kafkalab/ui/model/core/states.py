@@ -100,7 +100,7 @@ GROUP_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
         "Dead": Sign("✕", translatable("dead"), Tone.MUTED),
     }
 )
-"""Keyed by Kafka's name for the state."""
+"""The symbol, label and color for each group state, keyed by Kafka's name for the state."""
 REBALANCING: Final = frozenset({"PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"})
 """The group states that indicate a rebalance, in both the classic and the consumer protocol."""
 NO_COORDINATOR: Final = Sign("▲", translatable("no coordinator"), Tone.WARN)
@@ -122,11 +122,11 @@ TRANSACTION_SIGNS: Final[Mapping[str, Sign]] = MappingProxyType(
         "CompleteAbort": Sign("✕", translatable("aborted"), Tone.MUTED),
     }
 )
-"""Keyed by Kafka's name for the state."""
+"""The symbol, label and color for each transaction state, keyed by Kafka's name for the state."""
 
 NO_LEADER: Final = Sign("✕", translatable("no leader"), Tone.ERROR)
 NO_LEADER_YET: Final = Sign("◌", translatable("no leader yet"), Tone.ACCENT)
-"""Shown while the cluster starts."""
+"""Shown for a leaderless partition while the cluster is starting."""
 
 
 class HealthLevel(StrEnum):

@@ -125,7 +125,9 @@ def compose_notice(
 
 
 def starvation_notice(health: Health, costs: Costs, *, has_quorum: bool = True) -> Notice:
-    """Build the notice for CPU starvation. It does not name any node, because fenced brokers and lost elections are only symptoms."""
+    """Build the notice for CPU starvation. It does not name any node, because fenced brokers and lost elections are only symptoms of the
+    CPU shortage.
+    """
     if health.level is HealthLevel.NO_QUORUM and has_quorum:
         cost = tr("The quorum has no leader because requests between the controllers are timing out.")
     elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):

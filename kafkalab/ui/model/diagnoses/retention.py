@@ -1,7 +1,7 @@
 """Predicts when each log segment will be deleted and which config causes the deletion, or explains why the segment is kept.
 
 The logic mirrors ``engine.log.partition.retention``, which deletes whole segments, oldest first. Each retention check, such as the size or
-age check, stops at the first segment that it must keep.
+age check, stops at the first segment that must be kept.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ def fates(
     """
     found: list[Fate] = []
     newer_bytes = sum(segment.size_bytes for segment in segments)
-    newest_ms = -1  # newest timestamp in this segment and the older segments, which are deleted first
+    newest_ms = -1  # newest timestamp in this segment and all older segments; a segment cannot be deleted before the older ones
     for number, segment in enumerate(segments[:count]):
         newer_bytes -= segment.size_bytes
         newest_ms = max(newest_ms, segment.max_timestamp)
@@ -97,7 +97,7 @@ def _by_size(retention: RetentionFacts, newer_bytes: int, bytes_per_second: floa
     missing = limit - newer_bytes
     if missing <= 0:
         return _due("retention.bytes", lambda: _size_words(limit))
-    # Without writes, the size limit may never be reached. In that case, the age limit applies.
+    # If nothing is being written, the size limit is never reached and only the age limit applies.
     due_ms = missing / bytes_per_second * 1000 if bytes_per_second > 0 else inf
     return Fate(tr("after {size} more").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_words(limit))
 

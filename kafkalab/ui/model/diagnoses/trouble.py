@@ -35,7 +35,8 @@ def silent_members(partition: Partition, faults: Faults) -> tuple[int, ...]:
         for node_id in partition.isr
         if node_id != leader
         and (
-            # During a reassignment, a new replica may join the ISR before its broker first reports the replica.
+            # The replica may be missing from the model. During a reassignment, a new replica can join the ISR before its broker first
+            # reports it.
             ((replica := partition.replicas.get(node_id)) is not None and replica.role is ReplicaRole.OFFLINE)
             or (leader >= 0 and bool(faults) and faults.is_cut(leader, node_id))
         )

@@ -156,7 +156,7 @@ def client_entries(cluster: ClusterModel) -> dict[EntryKey, ClientEntry]:
     for connection in cluster.connections.values():
         level = connection.level
         client = cluster.clients.get(connection.client_key)
-        # A connection that could belong to several clients is listed only if it has an error to show.
+        # A connection that cannot be attributed to a single client is listed only if it has received an error.
         if client is not None or (level.last_error and is_user_connection(level)):
             _entry(entries, level, client).connections.append(connection)
     connected: dict[tuple[str, str], list[ClientEntry]] = {}

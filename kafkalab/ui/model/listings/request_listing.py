@@ -47,7 +47,7 @@ class RequestListing:
         """
         new = change.finished
         if self._filter is None:
-            # Parsed here rather than in the constructor, because the first field lookup in the schemas takes seconds.
+            # Parse the filter here rather than in the constructor, because the first field lookup in the protocol schemas takes seconds.
             parsed, new = parse_filter(self.where), history.rows
             self._filter = RequestFilter([*([] if self.scope is None else [self.scope.has]), *parsed.tests], parsed.decodes)
         if not self._filter.tests:

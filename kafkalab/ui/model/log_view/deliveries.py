@@ -65,5 +65,6 @@ def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]
         elif kind is RecordKind.RETURNED:
             yield RecordSpan(*span, kind, f"{tr(KIND_WORDS[kind])} · {delivery}", label=(f"×{delivery_range.delivery_count}",))
         else:
-            # The leader also archives transaction markers and aborted records, which are never delivered.
+            # Show a range with no delivery attempts as settled. The leader also archives transaction markers and aborted records, which are
+            # never delivered.
             yield RecordSpan(*span, kind if delivery_range.delivery_count else RecordKind.SETTLED)

@@ -73,7 +73,7 @@ class KnownRecords:
                 if offset < replica.high_watermark and len(cell.key) < KEY_BYTES_MAX:
                     newer[cell.key] = offset
             cells.append(cell._replace(standing=standing, replaced_by=replaced_by))
-        # Report that no offset range was read. Otherwise, offsets whose records are merely unknown would be drawn as gaps in the log.
+        # Return an empty range of read offsets. Otherwise, offsets whose records are not in the cache would be drawn as gaps in the log.
         return Cells(tuple(reversed(cells)), 0, 0)
 
 

@@ -103,7 +103,7 @@ class OffsetMark(NamedTuple):
     offset: int
     words: str
     tone: Tone
-    is_urgent: bool = False  # labelled even when scrolled out of view
+    is_urgent: bool = False  # if True, the label is shown even when the marker is scrolled out of view
     is_flag: bool = False  # marks a group's offset rather than a replica's offset
     is_below: bool = False  # draw the label below the records (single-row markers only)
 
@@ -122,7 +122,7 @@ class LogLane:
 
     link: Link
     partition: TopicPartition
-    node_id: int  # -1: no replica has reported
+    node_id: int  # -1 if no replica has reported its state
     title: str
     detail: str = ""
     tone: Tone = Tone.MUTED  # the tone of the detail text
@@ -133,7 +133,7 @@ class LogLane:
     log: range = range(0)  # the offset range in the replica's segment files
     is_reported: bool = False  # if False, an empty ``log`` means that the offsets are unknown
     spans: list[RecordSpan] = field(default_factory=list)
-    holes: Sequence[tuple[int, int]] = ()  # sorted offset ranges without records; too numerous to store as spans
+    holes: Sequence[tuple[int, int]] = ()  # sorted offset ranges without records; stored as plain tuples because there can be very many
     holes_from: int = 0  # below this offset, only per-segment counts of empty offsets are known
     segments: Sequence[SegmentFacts] = ()
     omitted: str = ""  # describes older segments that the broker does not report
@@ -149,7 +149,8 @@ class LogLane:
             return None
         kinds = [span.kind for span in self.spans if span.first <= offset < span.end and not span.is_gone]
         if cell is not None:
-            # A transaction's offset range also covers interleaved records from other producers.
+            # Use the record's own transaction status, because a transaction's offset range also covers interleaved records from other
+            # producers.
             kinds = [kind for kind in kinds if kind not in (RecordKind.OPEN, RecordKind.ABORTED)]
             kinds += [_TRANSACTION_KINDS[cell.standing]] if cell.standing in _TRANSACTION_KINDS else []
             kinds += [RecordKind.REPLACED] if cell.replaced_by >= 0 else []

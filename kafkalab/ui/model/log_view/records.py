@@ -21,7 +21,7 @@ def main_replica(partition: Partition) -> Replica | None:
 
 def log_of(replica: Replica | None) -> range:
     """The offsets in a replica's files. The oldest segment may start before the log start offset."""
-    # An attached cluster may report only the high watermark.
+    # Fall back to the high watermark, because an attached cluster may not report the log end offset.
     if replica is None or (end := max(replica.log_end_offset, replica.high_watermark)) < 0:
         return range(0)
     start = max(0, replica.log_start_offset)

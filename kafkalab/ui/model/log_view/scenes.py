@@ -61,7 +61,8 @@ def topic_scene(cluster: ClusterModel, topic: Topic) -> Scene:
     partitions = topic.sorted_partitions
     logs = {partition.topic_partition: log_of(main_replica(partition)) for partition in partitions}
     tail = max((_tail(partition, partition.log_end_offset) for partition in partitions), default=0)
-    # Deleted records stay in their segment file for a while. Zooming out to include them would hide the keys of the remaining records.
+    # Limit the automatic zoom to the retained records. Deleted records stay in their segment file for a while, and zooming out to include
+    # them would leave no room to show the keys of the remaining records.
     retained = max((logs[partition.topic_partition].stop - partition.log_start_offset for partition in partitions), default=0)
     return Scene(topic.link, logs, tail, [partial(_partition_lane, cluster, partition) for partition in partitions], tail_max=retained)
 

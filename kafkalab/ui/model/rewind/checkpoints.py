@@ -108,8 +108,8 @@ class Checkpoint:
 
 
 def _intern_tuples(values: list[Any], interned: dict[type, dict[object, object]]) -> list[Any]:
-    """Replace equal tuples with a single object, so that pickle writes it only once. Most replicas have identical segments, configs and
-    epochs.
+    """Replace equal tuples with a single object, so that pickle writes each value only once. Most replicas have identical segments, configs
+    and epochs.
     """
     kind = type(values[0])
     if not issubclass(kind, tuple) or set(map(type, values)) != {kind}:

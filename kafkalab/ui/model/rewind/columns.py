@@ -1,4 +1,4 @@
-"""Copies thousands of similar objects field by field, which is fast enough to fit into one frame.
+"""Copies thousands of similar objects field by field, which is fast enough to finish within one UI frame.
 
 ``ColumnWriter.copy(values)`` stores the immutable leaves of the values in flat lists (columns), and returns a *plan*: a small tree that
 says how to rebuild the values from those columns. For example, ``[{1: "a"}, {2: "b", 3: "c"}]`` becomes::
@@ -6,7 +6,7 @@ says how to rebuild the values from those columns. For example, ``[{1: "a"}, {2:
     columns = [[1, 2], [1, 2, 3], ["a", "b", "c"]]
     plan = Dicts(lengths=Column(0), keys=Column(1), values=Column(2))
 
-Columns contain nothing that can change, so they can be pickled later, while the originals keep changing.
+The columns contain only immutable values, so they can be pickled later even if the original objects have changed by then.
 """
 
 from __future__ import annotations

@@ -46,10 +46,10 @@ BACKGROUND_FACTOR: Final = 5
 PACK_S: Final = 0.003
 """The time that may be spent on compressing a checkpoint in each UI frame."""
 TICK_MS: Final = 0.01
-"""When several delayed events arrive together, they are replayed this far apart."""
+"""The interval at which delayed events are replayed if several of them arrived together."""
 LATE_MS: Final = 5_000.0
-"""When the user steps to the next or previous event, the search also looks back this far. This finds delayed events, which arrived later
-than their timestamps.
+"""When the user steps to the next or previous event, the search also looks back this far, in order to find events that arrived later than
+their timestamps.
 """
 LATE_KEPT_MAX: Final = 50_000
 

@@ -36,8 +36,8 @@ _PER_PARTITION: Final = (TopicPartition, SegmentsKey, ZnodeKey)
 being taken.
 """
 _PLAIN: Final = frozenset({int, float, str, bytes, bool, NoneType, tuple})
-"""Types that are always pickled immediately. Plain tuples are included because pickle uses them to pass object state, so they may contain
-anything.
+"""Types that are always pickled immediately. Plain tuples are included because they may contain arbitrary objects: pickle also uses them to
+pass object state.
 """
 
 

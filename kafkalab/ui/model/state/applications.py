@@ -119,7 +119,7 @@ class Applications:
 
 
 def _is_identified(level: ConnectionLevel) -> bool:
-    """Whether a connection should count as evidence of an application.
+    """Whether a connection can be attributed to an application.
 
     Client libraries close spare bootstrap connections before KafkaLab can identify the process that opened them. Such connections are
     ignored, because they would otherwise appear as a second application.
@@ -139,7 +139,8 @@ def _add_connections(application: Application, levels: Sequence[ConnectionLevel]
     application.library = software_words(max((level.software for level in levels), default="")) or application.library
     if started := {level.instance for level in levels}.difference(application.recent_instances):
         application.instances_seen += len(started)
-        # When the list is trimmed, drop running instances last. A dropped instance that is still running would be counted again.
+        # When the list is trimmed, drop running instances last. If a running instance were dropped, it would later be counted as a new
+        # instance.
         known = sorted(application.recent_instances, key=lambda instance: instance in application.instances)
         application.recent_instances = (*known, *sorted(started))[-NAMES_KEPT_MAX:]
 
@@ -186,7 +187,7 @@ def _drop_deleted(application: Application, groups: Mapping[str, Group], topics:
 
 
 def _set_instances(application: Application, connected: set[str], now_ms: float) -> None:
-    # The summary also includes instances that are still running but cannot reach a broker.
+    # Add the instances from the summary, because it also lists instances that are still running but cannot reach a broker.
     reported = () if application.summary is None else application.summary.instances
     application.instances = tuple(sorted(connected | {instance.id for instance in reported if instance.is_running}))
     if application.is_running:

@@ -32,7 +32,7 @@ from kafkalab.ui.theme.formats import format_count, join_names
 
 LOST_GRACE_MS: Final = 1_500.0
 """How long the cluster map keeps showing a client as connected to a node after the last connection between them closes. The delay gives the
-client time to reconnect. It also allows time for a kill to be reported, which happens only after the node's sockets close.
+client time to reconnect. It also covers the case of a killed node, whose sockets close before the kill is reported.
 """
 CONTROLLER_LISTENER: Final = "CONTROLLER"
 _NODE_CLIENT_ID: Final = re.compile(r"(?:raft-client|broker|controller)-(\d+)\b")
@@ -104,8 +104,8 @@ class Clients:
         else:
             old, connection.level = connection.level, level
             if connection.peer_id < 0 and not is_user_connection(level):
-                # This connection belongs to a node or to the app, not to a user's client. That becomes apparent only after its first
-                # requests.
+                # This connection belongs to a node or to the app, not to a user's client. This can be detected only after the first
+                # requests on the connection.
                 self._leave(connection, change, lost_at_ms=-1.0)
                 self._forget(key, old.client_id)
                 self._arrive(connection, change)
@@ -236,7 +236,7 @@ class Clients:
             for connection in program.connections:
                 self._move(connection, key, change)
         for connection in silent:
-            # The connection keeps its known client, if any. Otherwise it is unassigned.
+            # Keep the connection with its current client if that client still exists. Otherwise, leave the connection unassigned.
             self._move(connection, connection.client_key if connection.client_key in cards else "", change)
         for program, key, title in zip(programs, cards, _titles(client_id, programs), strict=True):
             self._describe(self.clients[key], program, title, change)
@@ -251,7 +251,7 @@ class Clients:
         several_at_one_node = len(connections) > len({connection.node_id for connection in connections})
         attributions = {connection.reads_for for connection in connections if connection.level.reads}
         if several_at_one_node or None in attributions or (members and NO_GROUP in attributions):
-            # Future activity on these connections may resolve the ambiguity.
+            # Check these connections again later, because new activity on them may show which client they belong to.
             self._undecided.add(client_id)
         group_ids = {member.group_id for member in members}
         if not programs:

@@ -18,8 +18,8 @@ _KEY_CLASSES: Final = (zk.EnsembleKey, zk.ZkClientsKey, zk.ZkSessionsKey, zk.Zno
 
 
 class EnsembleTracker:
-    """Tracks ZooKeeper leader changes and Kafka controller changes. Each change is recorded with its event's timestamp and confirmed by a
-    state update shortly afterward.
+    """Tracks ZooKeeper leader changes and Kafka controller changes. Each change is first recorded from an event, which provides the
+    timestamp. A state update confirms the change shortly afterward.
     """
 
     def __init__(self, ensemble: Ensemble, nodes: Nodes, faults: Faults, failover: FailoverHistory) -> None:
@@ -45,7 +45,7 @@ class EnsembleTracker:
         is_taken_over = seat is not None and not seat.owner and any(node.is_controller for node in nodes)
         if any(node.is_zookeeper for node in nodes):
             return not is_taken_over
-        # For an attached cluster, only the controller is known.
+        # An attached cluster does not report its ZooKeeper servers, so decide based on the reported controller.
         return bool(self._ensemble.beliefs) and not any(node.is_controller for node in nodes)
 
     def _state_changed(self, event: zk.EnsembleStateChanged, change: ChangeSet) -> None:
@@ -101,7 +101,8 @@ class EnsembleTracker:
         self._znodes(levels, change)
         self.refresh(now_ms, change)
         for sessions_key, level in levels.of(zk.ZkSessionsKey):
-            # Sessions outlive the leader that reported them. Ignore stale reports from a replaced leader.
+            # Keep the sessions when the leader's report is removed, because they remain valid after a leader change. Ignore stale reports
+            # from a replaced leader.
             if level is not None and ensemble.leader_id in (sessions_key.node_id, -1):
                 sessions = {
                     session.session_id: OpenSession(session.session_id, session.broker_id, session.timeout_ms, now_ms + session.left_ms)

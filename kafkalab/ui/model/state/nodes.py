@@ -28,8 +28,8 @@ REPORTS_WITHIN_MS: Final = 1_000.0
 the node's followers send requests twice a second.
 """
 EPOCH_UNKNOWN: Final = -2
-"""A placeholder for a broker's previous broker epoch. It is used if the broker started before the controller had reported any epoch for
-that broker.
+"""A placeholder for the epoch of a broker's previous registration. It is used if the broker started before the controller had reported any
+epoch for that broker.
 """
 _SHUTTING_DOWN: Final = translatable("controlled shutdown")
 

@@ -130,8 +130,8 @@ class Partitions:
             topic.colour = self._colours_given
             self._colours_given += 1
         if topic.internal != internal:
-            # Recount the replica roles. For partitions that were reported before their topic, the internal flag was guessed from the
-            # topic's name.
+            # Recount the replica roles. The counts may be wrong for partitions that were reported before their topic, because the topic's
+            # internal flag had to be guessed from its name.
             for partition in topic.partitions.values():
                 self._count_roles(partition, -1)
             topic.internal = internal
@@ -250,12 +250,13 @@ class Partitions:
             partition.leader, partition.leader_epoch = leader, epoch
             partition.leader_lost_at_ms = -1.0
             if self._nodes.is_offline(leader):
-                # The elected node is unavailable or has not re-registered, but the controller does not know this yet.
+                # The elected node is unavailable or has not re-registered, but the controller has not detected this yet.
                 partition.leader_lost_at_ms = self._nodes.by_id[leader].since_ms
                 self._failover.lead(tp, -1, epoch, at_ms)
             else:
                 gap_ms = self._lead(partition, at_ms)
-                # A leader may also get a new epoch without an election, for example during a reassignment.
+                # Record the time only for a real election. A leader can also get a new epoch without an election, for example during a
+                # reassignment.
                 partition.elected_at_ms = at_ms if was_elected and not self._nodes.are_polled else -1.0
         for node_id, replica in partition.replicas.items():
             if node_id in isr:
@@ -360,7 +361,7 @@ class Partitions:
             else:
                 replica.role = ReplicaRole.BEHIND
         self._count_roles(partition, +1)
-        # Commit latency measured with a different set of replicas no longer applies.
+        # Reset the commit latency, because it was measured with a different set of replicas.
         partition.awaited_offset, partition.slow_commit_ms = -1, 0.0
         partition.silent = silent_members(partition, self._faults)
         tp = partition.topic_partition

@@ -8,9 +8,9 @@ following evidence, from most to least reliable:
 - Within a group, each partition is fetched by one connection, which belongs to the assigned member.
   Once a connection is attributed to a group, it keeps that attribution until it closes.
 - A member needs a connection to the leader of each assigned partition. If only one connection fits, it belongs to the member.
-- An application has one data connection per broker, so two connections in concurrent use belong to two applications.
-  Those applications are distinguished by library, host or topics.
-  An older connection that has been idle since a newer one opened does not count. The client may have replaced it.
+- An application has one data connection per broker, so two connections in concurrent use belong to two applications. Those applications are
+  distinguished by library, host or topics. An older connection does not count if it has been idle since a newer one opened, because the
+  client may have replaced it.
 
 Applications with the same id and behavior cannot be distinguished, so they are grouped and counted. If a default id could represent either
 one application or several, the UI shows a range instead of guessing.
@@ -31,8 +31,8 @@ from kafkalab.ui.model.core.entities import Connection
 READ_IDLE_MS: Final = 2_000.0
 """A connection is considered to have stopped reading if it does not fetch again within this time."""
 SETTLED_AFTER_MS: Final = 2.5 * READ_IDLE_MS
-"""After a connection has been fetching for this long, it is treated as a consumer without a group, unless some group has no reader for
-those partitions. The delay allows time for a previous reader of the partitions to stop.
+"""After a connection has been fetching for this long, it is attributed to a consumer without a group, unless the fetched partitions are
+assigned to a group that has no known reader for them. The delay allows time for a previous reader of the partitions to stop.
 """
 CONCURRENT_USE_MS: Final = 500.0
 """Two connections count as concurrent only if the older one is still active this long after the newer one opened. The margin covers
@@ -154,7 +154,7 @@ def _read_for(readers: Sequence[Connection], members: Sequence[Member], now_ms: 
     for connection in readers:
         if connection.reads_since_ms < 0:
             connection.reads_since_ms = now_ms
-    # Assignments may keep changing until this time.
+    # Assignments may keep changing until this time, so do not conclude any earlier that a consumer has no group.
     settled_ms = SETTLED_AFTER_MS + max((member.stable_since_ms for member in members), default=0.0)
     while True:
         # Within a group, only one connection reads each partition. Once that connection is known, other connections that read the partition

@@ -131,7 +131,8 @@ class QuorumTracker:
         for member in self._quorum.members.values():
             if member.epoch > epoch or (member.epoch == epoch and leader_id < 0):
                 leader_id, epoch = member.leader_id, member.epoch
-        # After a leader resigns, all members, including the leader itself, still report it as the leader of its epoch.
+        # Check explicitly for a resignation. After a leader resigns, all members, including the leader itself, still report it as the
+        # leader of its epoch.
         has_resigned = (leader := self._quorum.members.get(leader_id)) is not None and (leader.state, leader.epoch) == ("resigned", epoch)
         if has_resigned or self._nodes.is_away(leader_id) or self._lacks_majority(leader_id):
             leader_id = -1

@@ -22,7 +22,7 @@ class ReplicaReports:
         self._nodes = nodes
         self._transactions = transactions
         self._unplaced: dict[lv.ReplicaKey, lv.ReplicaLevel] = {}  # broker updates for replicas that the controller has not announced
-        self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # kept because brokers resend these log details only on change
+        self._unplaced_outlines: dict[OutlineKey, OutlineLevel] = {}  # stored because brokers send these log details only when they change
         self._unplaced_segments: dict[lv.SegmentsKey, lv.SegmentsLevel] = {}
         self._older: dict[lv.SegmentsKey, tuple[lv.SegmentFacts, ...]] = {}
         self._moving: set[TopicPartition] = set()  # partitions whose rates are not zero

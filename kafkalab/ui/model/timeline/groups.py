@@ -52,7 +52,7 @@ class GroupNarrator:
         return self._timeline.add(event, glyph, tone, words, Link.group(event.group_id))
 
     def group_state_held(self, event: ev.GroupStateChanged) -> None:
-        """Handle a group state change on a stale coordinator that does not know it was replaced."""
+        """Handle a group state change reported by a stale coordinator that has already been replaced."""
         name = self._name_of(event.node_id)
         headline = tr(
             "{name} is no longer the coordinator of {group_id}, but still reports it as {new_state} in generation {generation}"

@@ -32,7 +32,8 @@ class LogNarrator:
         }
 
     def _log_truncated(self, event: ev.LogTruncated) -> None:
-        # Raft truncates only uncommitted records. This is a routine result of a contested election, even during a normal start.
+        # Do not show a metadata log truncation as a warning. Raft truncates only uncommitted records, which is routine after a contested
+        # election, even during a normal startup.
         glyph, tone = ("▼", Tone.TEXT) if event.topic == METADATA_TOPIC else ("▲", Tone.WARN)
         self._timeline.tell(event, glyph, tone, Link.replica(event.topic, event.partition, event.node_id))
         # Stop merging ISR changes into earlier timeline rows. A replica that rejoins the ISR after this truncation must appear below the

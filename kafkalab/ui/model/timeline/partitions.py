@@ -98,7 +98,8 @@ class PartitionNarrator:
 
     def _leader_changed(self, event: ev.PartitionChanged, election: LeaderElection | None) -> None:
         name = f"{event.topic}-{event.partition}"
-        # Internal topics have many partitions. A separate row keeps them from crowding out the user's topics.
+        # Give each internal topic a separate row. Internal topics have many partitions, which would crowd out the user's topics in a shared
+        # row.
         lost = event.new_leader < 0
         key: tuple[object, ...] = ("leader", event.cause, event.election, lost, event.topic if event.topic.startswith("__") else "")
         first = self._timeline.joinable(key, event)
@@ -171,7 +172,7 @@ class PartitionNarrator:
         joined = self._timeline.joinable(key, event)
         if joined is None:
             partition = self._partitions.find(event.topic, event.partition)
-            # A new partition's initial leader is assigned without an election.
+            # A new partition has no election time, because its initial leader is assigned without an election.
             since = -1.0 if partition is None or partition.election is None else partition.elected_at_ms
             # Attribute the write to the failover only if it closely follows the election. A much later write may come from a producer that
             # has only just started.

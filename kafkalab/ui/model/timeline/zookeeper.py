@@ -27,7 +27,7 @@ class EnsembleNarrator:
         }
 
     def _state_changed(self, event: zk.EnsembleStateChanged) -> None:
-        # Transitions to the other states are covered by more detailed events.
+        # Add a row only for the "looking" state. Transitions to the other states are covered by more detailed events.
         if event.new_state == "looking":
             self._timeline.tell(event, "◌", Tone.MUTED, Link.node(event.node_id))
 

@@ -166,7 +166,8 @@ class PreferencesDialog(FormDialog):
             field.setFixedWidth(120)
             field.setAccessibleName(title)
             form.addRow(title, field)
-        # Apply the limits only on close. Otherwise, a partly typed value (the "6" in "60") would trim the recording.
+        # Apply the limits only on close. Otherwise, a partly typed value (the "6" in "60") would be applied immediately and discard part of
+        # the recording.
         self.finished.connect(self._keep_bounds)
         text = tr(
             "The app records continuously and discards the oldest data when either limit is reached. Captured requests have a "

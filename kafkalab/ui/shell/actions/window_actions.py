@@ -19,7 +19,7 @@ from kafkalab.ui.widgets.row_table import RowTable
 def add_window_actions(context: WindowContext) -> None:
     """Register the actions."""
     add, window, keys = context.registry.add, context.window, QKeySequence.StandardKey
-    # Windows has no standard shortcuts for Quit and Preferences.
+    # Specify these shortcuts explicitly, because Windows has no standard shortcuts for Quit and Preferences.
     add(Action("app.quit", tr("Quit"), _close_main_windows, menu="File", order=90, shortcut="Ctrl+Q"))
     add(
         Action(
@@ -160,7 +160,8 @@ def _show_preferences(context: WindowContext, *, shortcuts: bool = False) -> Non
 
 
 def _close_main_windows() -> None:
-    # QApplication.closeAllWindows would stop at the first window, which ignores the close event until its cluster has stopped.
+    # Close each window individually. QApplication.closeAllWindows would stop at the first window, because a main window ignores the close
+    # event until its cluster has stopped.
     for window in QApplication.topLevelWidgets():
         if isinstance(window, QMainWindow) and window.isVisible():
             window.close()

@@ -44,7 +44,7 @@ class ClosingOverlay(QWidget):
 
     def begin(self) -> None:
         """Show the overlay."""
-        # Install the event filter as late as possible, because it runs on every frame.
+        # Install the event filter only when the overlay is shown, because the filter is called for every frame.
         self._window.installEventFilter(self)
         self.setGeometry(self._window.rect())
         self.refresh()

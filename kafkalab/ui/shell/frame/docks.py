@@ -21,7 +21,9 @@ GUIDE_WIDTH: Final = 340
 TIMELINE_HEIGHT: Final = 222
 LOW_TIMELINE_HEIGHT: Final = 174
 TALL_FROM: Final = 820
-"""Below this window height, the timeline is made smaller to leave more room for the central pane. This applies on laptops, for example."""
+"""Below this window height, the timeline is made smaller to leave more room for the central pane. Laptop screens are typically below this
+height.
+"""
 _AREAS: Final = {
     SIDEBAR: Qt.DockWidgetArea.LeftDockWidgetArea,
     INSPECTOR: Qt.DockWidgetArea.RightDockWidgetArea,
@@ -59,7 +61,7 @@ class Docks:
         """Dock the lesson panel at the right edge. The user cannot move or close it."""
         self.guide = QDockWidget(self._window, features=QDockWidget.DockWidgetFeature.NoDockWidgetFeatures)
         self.guide.setObjectName(GUIDE_DOCK)
-        # Fix the width. Otherwise, the panel would take over the inspector's space whenever the inspector closes.
+        # Give the panel a fixed width. Otherwise, the panel would take over the inspector's space whenever the inspector closes.
         panel.setFixedWidth(GUIDE_WIDTH)
         self.guide.setWidget(panel)
         self.guide.setTitleBarWidget(QWidget())

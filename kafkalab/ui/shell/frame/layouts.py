@@ -70,7 +70,7 @@ class Layouts(QObject):
     def restore_last(self) -> None:
         """Restore the window layout from the previous session."""
         window, settings, stage = self._window, self._settings, self._context.stage
-        # Qt repositions a window that would be off-screen.
+        # No screen check is needed here, because Qt repositions a restored window that would be off-screen.
         if not window.restoreGeometry(settings.blob("layout/geometry")):
             window.resize(first_size(window.screen().availableSize()))
         if not window.restoreState(settings.blob("layout/docks")):

@@ -138,8 +138,8 @@ class Navigation:
                 return
 
     def _find(self) -> None:
-        # *Find* skips the sidebar. A user who has just selected a topic there wants to search that topic, and the sidebar can already be
-        # filtered by typing.
+        # *Find* skips the sidebar. After selecting a topic in the sidebar, the user most likely wants to search that topic. The sidebar
+        # itself can be filtered just by typing.
         stage, timeline = self._context.stage, self._docks[TIMELINE]
         if (self._has_focus(timeline) and _focus_filter(timeline)) or _focus_filter(stage.tab):
             return
@@ -168,7 +168,7 @@ def _focus_within(pane: QWidget) -> bool:
         if child.focusPolicy() & Qt.FocusPolicy.TabFocus and child.isVisible() and child.isEnabled()
     ]
     if controls:
-        # A floating dock is a separate window.
+        # Activate the pane's window, because a floating dock is a separate window.
         pane.activateWindow()
         views = [control for control in controls if isinstance(control, QAbstractItemView)]
         with_current_row = [view for view in views if view.currentIndex().isValid()]

@@ -31,7 +31,9 @@ class Showing(QObject):
         self._subject: Link | None = None
         self._is_returning = False
         self._awaited: Link | None = None
-        """The entity whose page was closed because the entity does not exist at the displayed time."""
+        """The entity whose page was closed because the entity does not exist at the displayed time. The page is reopened once the entity
+        exists again.
+        """
         context.selection.changed.connect(self._selected)
         context.selection.returned.connect(self._returned)
         context.stage.page_changed.connect(self._page_changed)

@@ -27,7 +27,9 @@ from kafkalab.ui.widgets.filter_field import FilterField, type_into
 GAP: Final = 6
 EXPANDED_MAX: Final = 50
 HIDDEN_DIAGNOSED_MAX: Final = 24
-"""How many entities inside collapsed rows to diagnose per tick. There may be hundreds, so they are processed round-robin."""
+"""The maximum number of entities inside collapsed rows that are checked for problems in each periodic refresh. There may be hundreds, so
+they are processed round-robin.
+"""
 
 
 def share_rows(wanted: Sequence[int], available: int) -> list[int]:

@@ -49,7 +49,7 @@ class TimelinePanel(QWidget):
     def __init__(self, cluster: ClusterModel, selection: Selection, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._selection = selection
-        self._following = False  # the table is showing a selection made elsewhere
+        self._following = False  # True while the table is being updated to match a selection made in another view
         self._scrolling = False  # a programmatic scroll is in progress
         self._model = TimelineModel(cluster, self)
         self._table = RowTable(self._model, tr("Timeline"), role="panel", padding=7, edge=DOCK_PADDING)
@@ -217,7 +217,7 @@ class TimelinePanel(QWidget):
             self._following = False
 
     def _clicked(self, index: QModelIndex) -> None:
-        # currentRowChanged is not emitted when the current row is clicked again.
+        # Handle the click explicitly, because currentRowChanged is not emitted when the current row is clicked again.
         self._current_changed(index, is_clicked=True)
 
     def _selected_elsewhere(self, link: Link | None) -> None:

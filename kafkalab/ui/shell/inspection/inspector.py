@@ -136,8 +136,8 @@ class _Head(QWidget):
         self._arrange()
 
     def _arrange(self) -> None:
-        # Compute the required width independently of the current layout. Otherwise, the header could switch between side-by-side and
-        # stacked forever.
+        # Compute the required width independently of the current layout. Otherwise, the header could keep alternating between the
+        # side-by-side and stacked layouts.
         wanted = self._title.sizeHint().width() + BADGE_GAP_BESIDE + self._badge.sizeHint().width()
         fits = not self._badge.text() or wanted <= self.width()
         direction = QBoxLayout.Direction.LeftToRight if fits else QBoxLayout.Direction.TopToBottom

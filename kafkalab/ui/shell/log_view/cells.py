@@ -172,7 +172,7 @@ class CellReader(QObject):
         self._pause.start()
 
     def _forget(self) -> None:
-        """Discard the displayed records, because an offset may have held a different record at another time."""
+        """Discard the displayed records, because the same offset may hold a different record at the newly displayed time."""
         if self._job is not None:
             self._job.cancel()
         self._answers, self._writes, self._recalled, self._searched = {}, {}, [], []

@@ -96,8 +96,8 @@ class Heading:
 
 
 def _fit_whole_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
-    """Fit the page summary by dropping whole items. A long title may leave little room, and shortening "12 partitions" to "1…s" would be
-    useless.
+    """Fit the page summary into the available width by dropping whole items. A long title may leave little room, and an elided item such as
+    "1…s" for "12 partitions" would be unreadable.
     """
     return fit_facts(text, metrics, width) if metrics.horizontalAdvance(text.partition(FACT_SEPARATOR)[0]) <= width else "…"
 
@@ -166,7 +166,7 @@ class DiagnosisBox(QWidget):
         super().__init__()
         self.shown: Diagnosis | None = None
         self.leads_on: Callable[[NoticeAction], bool] = lambda action: True
-        """Whether an action has a valid target in this window. Actions without a target get no button."""
+        """Whether an action has a valid target in this window. No button is shown for an action without a target."""
         self.displayed: Diagnosis | None = None
         """The currently displayed problem, which is either ``shown`` or an entry in ``shown.others``."""
         self._position = 0
@@ -180,7 +180,7 @@ class DiagnosisBox(QWidget):
         self._buttons = hbox(spacing=10)
         lines = vbox(spacing=2)
         for line in (self._headline, self._cause):
-            # A long name without spaces must not widen the window.
+            # Allow the label to shrink, so that a long name without spaces does not widen the window.
             line.setMinimumWidth(1)
             line.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
             lines.addWidget(line)

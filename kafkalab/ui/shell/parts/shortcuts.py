@@ -44,7 +44,7 @@ class Shortcuts(QObject):
         return False
 
     def _watch_focus(self, _old: QWidget | None, new: QWidget | None) -> None:
-        # Avoid an application-wide event filter, which would run for every frame.
+        # Install the event filter only on the focused widget. An application-wide filter would be called for every frame.
         if new is not None and new.window() is self._registry.parent() and new.testAttribute(Qt.WidgetAttribute.WA_InputMethodEnabled):
             new.installEventFilter(self)
 

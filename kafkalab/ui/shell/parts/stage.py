@@ -47,8 +47,8 @@ class Page:
     order: int
     kind: LinkKind = LinkKind.PLACE
     place: str = ""
-    """The key of this page's parent in the sidebar, or an empty string for a top-level page. The entities of a detail page are listed under
-    that parent.
+    """The key of this page's parent in the sidebar, or an empty string for a top-level page. For a detail page, the sidebar lists the
+    page's entities under that parent.
     """
     thing: Callable[[], Link | None] | None = None
     """Returns the displayed entity; None for a fixed page."""

@@ -27,7 +27,7 @@ PILL_PADDING: Final = 14
 ADDRESS_WIDTH: Final = 300
 SEARCH_WIDTH: Final = 320
 WIDE_FROM: Final = 1_240
-REPLAY_STRETCH: Final = 1_000  # large enough for the replay bar to take all the free space
+REPLAY_STRETCH: Final = 1_000  # a stretch factor that is large enough for the replay bar to take all the free space
 
 
 class HealthPill(QAbstractButton):
@@ -55,7 +55,8 @@ class HealthPill(QAbstractButton):
             announce(self, text)
         self._glyph, self._tone = glyph, tone
         self.setText(text)
-        self.setShortcut(QKeySequence())  # Clear the shortcut, because Qt treats an "&" in a displayed name as a mnemonic marker.
+        # Clear the shortcut, because Qt creates a mnemonic shortcut if the displayed text contains an "&".
+        self.setShortcut(QKeySequence())
         self.setAccessibleName(tr("Cluster: {health}").format(health=text))
         self.setToolTip(visible_lines(tr("{health}. Click to see the cause.").format(health=text)))
         self.updateGeometry()

@@ -106,8 +106,8 @@ def _change_speed(player: Player, step: int) -> None:
 class PastBar(QWidget):
     """A bar shown while viewing the past. It also indicates when the current tab cannot rewind.
 
-    With a running cluster, the bar is inside the top bar, so that the page does not move when a replay starts. A recording always shows the
-    bar, in a separate row.
+    With a running cluster, the bar is inside the top bar, so that the page does not move when a replay starts. When a recording file is
+    open, the bar is always visible and has a separate row.
     """
 
     def __init__(self, context: WindowContext) -> None:

@@ -41,7 +41,7 @@ _PREVIOUS: Final[Shapes] = tuple(tuple((-x, y) for x, y in shape) for shape in _
 
 
 class _Transport(QAbstractButton):
-    """A button with a media player icon. The icons are painted, because their glyph sizes vary between fonts."""
+    """A button with a media player icon. The icons are drawn as shapes rather than font glyphs, because glyph sizes vary between fonts."""
 
     def __init__(self, context: WindowContext, action: str, shapes: Shapes) -> None:
         super().__init__()

@@ -18,7 +18,8 @@ def formats_of(context: WindowContext) -> FormatStore:
     if store is None:
         attachment = context.cluster.attachment
         store = FormatStore(context, context.saved, context.jobs, attachment.address if attachment else "own")
-        # When a recording is being viewed, the schema registry is not running, and another server may now be using its address.
+        # Use the built-in schema registry only for a live cluster. For a recording, that registry is no longer running, and another server
+        # may now be using its address.
         if context.has_cluster:
             _follow_own_registry(context, store)
     return store
@@ -38,7 +39,8 @@ def _own_registry(context: WindowContext) -> RegistryAddress | None:
     if level is None or not level.url:
         return None
     if login is not None:
-        # If the password cannot be read, continue without it. The resulting registry error asks the user to enter the password.
+        # If the password cannot be read, continue without it. The registry request will then fail, and the error message tells the user to
+        # enter the password.
         with suppress(OSError, UnicodeError):
             return RegistryAddress(level.url, login.user, login.password_file.read_text("utf-8").strip(), level.cluster_id)
     return RegistryAddress(level.url, cluster_id=level.cluster_id)

@@ -133,7 +133,7 @@ class Drawing:
             middle = lanes[-1].top + CELL_HEIGHT + NOTES_HEIGHT + LINE_HEIGHT / 2 - 2
             self._draw_marks(self._scene.marks, lanes, middle, self._label_rows(MARK_ROWS))
         if lanes and lanes[0].axis.left < self._names_width:
-            # Cover cells that are scrolling out of view.
+            # Paint over cells that have scrolled into the area reserved for row names.
             self._painter.fillRect(QRectF(0, 0, self._names_width - 2, self._area.height()), colour(self._theme.panel))
         if lanes and self._scene.is_one_partition:
             self._write(DOCK_PADDING, AXIS_HEIGHT - 12, tr("offset"), self._theme.muted)
@@ -368,7 +368,7 @@ class Drawing:
             # Omit UNREAD from the legend. A share group's UNREAD records look the same as the COMMITTED records of the replicas above.
             self._legend.pop(RecordKind.UNREAD, None)
         if RecordKind.PENDING in self._legend:
-            # UNREAD and PENDING records look the same, and the PENDING label applies to both.
+            # Omit UNREAD from the legend. UNREAD and PENDING records look the same, and the PENDING label applies to both.
             self._legend.pop(RecordKind.UNREAD, None)
         entries += [(self._legend[kind], tr(KIND_WORDS[kind])) for kind in RecordKind if kind in self._legend]
         widths = [text_width(words, self._font) + 44 for _, words in entries]

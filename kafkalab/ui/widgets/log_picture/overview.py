@@ -27,8 +27,8 @@ TEETH_APART: Final = 3
 
 
 class Overview(QWidget):
-    """A strip that shows the whole log for the log view's current row. Clicking or dragging in the strip scrolls the log view, as the
-    navigation keys do.
+    """A strip that shows the whole log for the log view's current row. Clicking or dragging in the strip scrolls the log view. The
+    navigation keys do the same.
     """
 
     def __init__(self, picture: LogPicture) -> None:

@@ -161,8 +161,8 @@ class _Pool:
 
 
 def _level(loads: Sequence[int], amount: int) -> int:
-    """Return the minimum partition count per member after distributing ``amount`` more partitions. Each partition goes to the least loaded
-    member.
+    """Return the partition count of the least loaded member after distributing ``amount`` more partitions. Each partition goes to the least
+    loaded member.
 
     :param loads: the members' current partition counts, in ascending order.
     """
@@ -183,5 +183,5 @@ ASSIGNORS: Final[Mapping[str, Assignor]] = MappingProxyType({"uniform": assign_u
 def configured_assignors(config: BrokerConfig) -> tuple[str, ...]:
     """The names of the assignors that members may request. The first is the default."""
     names = (ASSIGNOR_NAMES.get(name) for name in config.get_list("group.consumer.assignors"))
-    # Custom assignor classes cannot be loaded.
+    # Ignore unknown names, because KafkaLab cannot load custom Java assignor classes.
     return tuple(name for name in names if name is not None) or tuple(ASSIGNORS)

@@ -166,7 +166,7 @@ class ClassicMembers:
             or member.state is MemberState.UNREVOKED_PARTITIONS
             or (member.state is MemberState.UNRELEASED_PARTITIONS and not _waits(group, member))
             # In a group with only classic members, a new assignment is computed only on JoinGroup, so make this member rejoin. Apache Kafka
-            # omits this step, so when the last consumer protocol member leaves a Kafka group, its partitions stay unassigned.
+            # omits this step, so in Kafka the partitions of the last consumer protocol member stay unassigned after it leaves the group.
             or (group.epoch > group.assignment_epoch and all(other.classic is not None for other in group.members.values()))
         ):
             self._await_rejoin(group, member)

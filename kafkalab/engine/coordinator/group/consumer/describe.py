@@ -33,7 +33,7 @@ def describe(group: ConsumerGroup, image: MetadataImage, *, default_assignor: st
 
 
 def _member(member: ConsumerMember, target: Target, image: MetadataImage) -> ConsumerGroupDescribeResponse.Member.Body:
-    # The member still owns partitions that are pending revocation.
+    # Include the partitions that are pending revocation, because the member still owns them.
     current = {topic_id: set(partitions) for topic_id, partitions in member.assigned.items()}
     for topic_id, partitions in member.revoking.items():
         current.setdefault(topic_id, set()).update(partitions)

@@ -136,7 +136,8 @@ class ConsumerGroup(EpochGroup[ConsumerMember]):
         for topic_id, partitions in owned.items():
             epochs = self._owner_epochs.get(topic_id, {})
             for partition in partitions:
-                # In a compacted log, the record for a partition's new owner can come before the record for its previous owner.
+                # Release the partition only if the epoch matches. In a compacted log, the record for a partition's new owner can come
+                # before the record for its previous owner.
                 if epochs.get(partition) == epoch:
                     del epochs[partition]
             if not epochs:

@@ -2,9 +2,9 @@
 
 These rules ensure that no partition has two owners:
 
-* A member that must revoke partitions stays in its epoch until its heartbeats no longer list them.
-* It then moves to the target assignment's epoch and receives each new partition that has no other owner.
-* It can consume those partitions while it waits for other members to release the remaining partitions.
+* A member that must revoke partitions stays in its epoch until its heartbeats no longer list those partitions as owned. * It then moves to
+the target assignment's epoch and receives each new partition that has no other owner. * It can consume those partitions while it waits for
+other members to release the remaining partitions.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ def reconcile(
     reported: Reported,
     is_owned: Callable[[uuid.UUID, int], bool],
 ) -> ConsumerMember:
-    """Return the member's state after one reconciliation step, or the unchanged member if it has to wait.
+    """Return the member's state after one reconciliation step, or the unchanged member if no progress is possible yet.
 
     :param subscribed: the member's currently subscribed topics. Partitions of other topics are revoked without waiting for the next target
         assignment.

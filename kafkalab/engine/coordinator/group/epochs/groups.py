@@ -75,8 +75,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
     # --- records -------------------------------------------------------------------------------
 
     def replay(self, group_id: str, key: RecordKey, value: RecordValue | None) -> None:
-        """Apply a record while the log is loading. Records created after loading need no replay, because they are applied before they are
-        written.
+        """Apply a record while the log is loading. Records created after loading are not replayed, because they are applied in memory
+        before they are written to the log.
 
         :raises DecodeError: if the group id belongs to a classic group.
         """
@@ -102,8 +102,8 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
             del self.by_id[group_id]
 
     def _delete_late(self, group_id: str, key: RecordKey) -> None:
-        """Apply a group tombstone that was committed late. When a delete request times out, the group is restored in memory, but its
-        tombstone can still be committed afterwards.
+        """Apply a group tombstone that was committed after its delete request timed out. The timeout restores the group in memory, so the
+        group has to be removed again.
         """
         group = self.by_id.get(group_id)
         if group is not None and group.is_empty and key not in self._context.writes.pending_keys():
@@ -286,7 +286,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
 
     def _may_assign(self, group: GroupT) -> bool:
         """Whether the minimum interval between target assignment computations has elapsed."""
-        # The age can be negative if the previous coordinator's clock was ahead of this broker's clock.
+        # The age of the assignment can be negative if the previous coordinator's clock was ahead of this broker's clock.
         age_ms = self._clock.wall_ms() - group.assignment_timestamp
         return not 0 <= age_ms < self._setting(group.group_id, self.assignment_interval)
 

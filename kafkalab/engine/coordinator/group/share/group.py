@@ -36,7 +36,7 @@ SHARE_GROUP_KEYS: Final = (
     ShareGroupStatePartitionMetadataKey,
     ShareGroupMetadataKey,
 )
-"""The record keys, in the deletion order that Apache Kafka requires."""
+"""The record keys, in the order in which Apache Kafka requires their tombstones to be written."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

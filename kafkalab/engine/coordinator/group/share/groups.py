@@ -174,7 +174,8 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
         change = self._open(group_id, 0)
         _reserve(change.group)
         if UNSET in offsets.values():
-            # Without a new group epoch, the share coordinator would treat the offset reset as a retry of the original initialization.
+            # Increment the group epoch. Otherwise the share coordinator would treat the offset reset as a retry of the original
+            # initialization.
             self._next_epoch(change)
         self._initialize(states, change, offsets, outcome)
 
@@ -220,7 +221,7 @@ class ShareGroups(EpochGroups[ShareGroup, ShareMember]):
         finish: Callable[[Change[ShareGroup], Collection[Place]], None],
         outcome: Outcome,
     ) -> None:
-        """Persist the intended operation, call the share coordinators, then persist the result."""
+        """Write the pending operation to the log, send the request to the share coordinators, and then write the result to the log."""
         group = change.group
 
         def call(place: Place, answer: Callable[[StateAnswer], None]) -> None:

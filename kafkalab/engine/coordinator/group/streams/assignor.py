@@ -1,7 +1,7 @@
 """The sticky task assignor for streams groups.
 
-The number of active tasks differs by at most one between members. Within that constraint, a task stays with its previous owner. If it has
-to move, it preferably goes to a member that already has the task's state, either in a standby task or on disk.
+The number of active tasks differs by at most one between members. Within that constraint, a task stays with its previous owner. If a task
+has to move, the assignor prefers a member that already has the task's state, either in a standby task or on disk.
 
 A process is never assigned two copies of the same task, because its threads share one state directory.
 """
@@ -100,8 +100,8 @@ def assign(
     for member_id in placement.process_of:
         for task in members[member_id].on_disk:
             with_copy.setdefault(task, []).append(member_id)
-    # Sorting by partition number interleaves the subtopologies. A member that has to give up tasks then still keeps some tasks from each
-    # subtopology.
+    # Sorting by partition number interleaves the subtopologies. As a result, a member that loses some of its tasks still keeps tasks from
+    # each subtopology.
     tasks = sorted(((name, partition) for name, count in task_counts.items() for partition in range(count)), key=lambda task: task[::-1])
 
     share, spare = divmod(len(tasks), len(members))

@@ -174,8 +174,8 @@ class StreamsGroup(EpochGroup[StreamsMember]):
         )
 
     def tombstone_keys(self) -> list[RecordKey]:
-        # Kafka fails to replay a group tombstone unless a target assignment tombstone precedes it, even if the group never had an
-        # assignment.
+        # Always include a target assignment tombstone, even if the group never had an assignment. Kafka fails to replay a group tombstone
+        # that is not preceded by one.
         members = [key for kind in self.member_keys for key in self.records if type(key) is kind]
         last = (StreamsGroupTargetAssignmentMetadataKey, StreamsGroupMetadataKey, StreamsGroupTopologyKey)
         return [*members, *(key(self.group_id) for key in last)]

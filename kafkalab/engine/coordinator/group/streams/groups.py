@@ -180,8 +180,8 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             "task_offset_interval": self._setting(group.group_id, GroupSetting.STREAMS_TASK_OFFSET_INTERVAL),
             "acceptable_recovery_lag": self._setting(group.group_id, GroupSetting.STREAMS_RECOVERY_LAG),
             "status": [{"status_code": code, "status_detail": detail} for code, detail in statuses],
-            # Also request a topology description from joining members. A new instance may use different processors even if its topics are
-            # unchanged.
+            # Also request a topology description from joining members. A new application instance may use different processors even if its
+            # topics are unchanged.
             "topology_description_required": not is_stale and (group.wants_description or request.member_epoch == 0),
             "endpoint_information_epoch": group.endpoints_epoch,
             "partitions_by_user_endpoint": None if knows_endpoints else partitions_by_endpoint(group, self._topics.image),

@@ -87,7 +87,7 @@ class StreamsMember(EpochMember):
         kept = _each_role(frozenset.intersection, self.assigned, target)
         lost = _each_role(frozenset.difference, self.assigned, target)
         if may_run(lost):
-            # Increment the epoch to distinguish this revocation from the previous one.
+            # If the member has just completed another revocation, increment its epoch to distinguish the two revocations.
             epoch = self.epoch + (self.state is MemberState.UNREVOKED_PARTITIONS)
             return self._stepped(MemberState.UNREVOKED_PARTITIONS, epoch, kept, lost)
         free = (
@@ -133,7 +133,7 @@ class StreamsMember(EpochMember):
             return replace(self, epoch=LEFT, previous_epoch=LEFT, assigned=NO_TASKS, revoking=NO_TASKS, active_since={})
         since: dict[Task, int] = {}
         for ids in (*value.active_tasks, *value.active_tasks_pending_revocation):
-            # Kafka 4.1 did not store per-task epochs.
+            # Fall back to the member epoch, because Kafka 4.1 did not store per-task epochs.
             epochs = dict(zip(ids.partitions, ids.assignment_epochs or (), strict=False))
             since |= {(ids.subtopology_id, partition): epochs.get(partition, max(value.member_epoch, 0)) for partition in ids.partitions}
         return replace(

@@ -12,8 +12,8 @@ from kafkalab.engine.common.ids import INTERNAL_TOPICS
 from kafkalab.engine.common.topic_names import invalid_topic_name
 from kafkalab.engine.protocol.offsets_topic import InternalTopic, StreamsGroupTopologyValue, Subtopology
 
-# Kafka does not limit the size of a topology. KafkaLab does, because a huge topology would stall the single event loop that serves all of a
-# node's clients.
+# Kafka does not limit the size of a topology. KafkaLab sets a limit, because a huge topology would stall the single event loop that serves
+# all of a node's clients.
 SUBTOPOLOGIES_MAX: Final = 500
 ENTRIES_MAX: Final = 20_000
 """The maximum total number of topics, topic configs and co-partition group entries in a topology."""

@@ -1,7 +1,7 @@
 """Handles one ZooKeeper client connection: decodes requests, executes them and encodes the responses.
 
 Requests are processed in the order in which the client sent them. Consecutive writes are replicated together. Any other request waits until
-this server has applied the preceding writes, and blocks all later requests in the meantime.
+this server has applied the preceding writes. While it waits, later requests are blocked too.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ IDENTITY_BYTES_MAX: Final = 16_384
 transaction.
 """
 _WATCH_KINDS: Final = {1: (True,), 2: (False,), 3: (True, False)}
-"""Maps the removeWatches type to the watches that it covers: True for a child watch, False for a data watch."""
+"""Maps each watch type in a removeWatches request to the kinds of watch to remove: True for a child watch, False for a data watch."""
 
 
 class ClientChannel(Protocol):

@@ -76,7 +76,7 @@ class TreeNode:
     @property
     def stat(self) -> ZnodeStat:
         count, size = len(self.children), len(self.data or b"")
-        # cversion counts both child creations and child deletions.
+        # cversion counts both child creations and child deletions, and deletions = creations - count.
         cversion = _wrapped(2 * self.creations - count)
         return ZnodeStat(
             self.czxid, self.mzxid, self.ctime, self.mtime, self.version, cversion, self.aversion, self.owner, size, count, self.pzxid

@@ -74,8 +74,8 @@ class ZabFollower(ZabRole):
                 self._member.disconnect(peer_id)
             return
         if kind in (PacketKind.VOTE, PacketKind.LEADING):
-            # Keep waiting, because the server chosen as leader may still be counting votes. If it ends up following another server, it
-            # closes this connection.
+            # Keep waiting, because the server chosen as leader may still be counting votes. If that server becomes a follower instead, it
+            # will close this connection.
             return
         self._silent_beats = 0
         if not self._has_epoch and kind == PacketKind.LEADER_INFO and packet.epoch >= self._history.accepted_epoch:

@@ -3,7 +3,7 @@
 The ``zab-1`` directory (1 is the format version) contains ``epochs``, ``snapshot.ZXID`` and the files written by :mod:`.transaction_log`.
 
 Only committed transactions are applied to the state machine, even after a restart. As a result, a snapshot never contains uncommitted
-changes. Truncating the log never requires undoing a transaction either.
+changes, and truncating the log never requires undoing a transaction.
 """
 
 from __future__ import annotations
@@ -115,7 +115,7 @@ class ZabHistory:
             damaged.append(self._snapshots.path(zxid))
         self._unapplied.extend(self._log.load(self.applied_zxid))
         for snapshot in damaged:
-            # Rename the corrupt snapshot. Otherwise, the cleanup of old snapshots would count it as usable, and would eventually delete it.
+            # Rename the corrupt snapshot. Otherwise, snapshot retention would count it as a valid snapshot, and would eventually delete it.
             storage.rename(snapshot, damaged_path(storage, snapshot))
         path = directory / "epochs"
         if not storage.exists(path):

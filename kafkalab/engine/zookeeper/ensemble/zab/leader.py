@@ -41,8 +41,8 @@ class Learner:
     awaited_beats: int = 0
     """How long the leader has been waiting for the follower to acknowledge ``awaited_zxid``, in half ticks.
 
-    The follower is disconnected if this takes too long. Otherwise, a follower on a slow link could keep responding to pings while the
-    leader's send queue grows without bound.
+    The follower is disconnected if this takes too long. Without this timeout, a follower on a slow link could stay connected by responding
+    to pings while the leader's send queue grows without bound.
     """
 
     def beat(self, last_zxid: int) -> None:
@@ -104,8 +104,8 @@ class ZabLeader(ZabRole):
                 del self._learners[peer_id]
             elif learner.acked_zxid is not None:
                 member.send(peer_id, QuorumPacket(PacketKind.PING))
-        # Announce this leader to the connected peers that are not following it. Writing to their sockets also detects peers that have lost
-        # power.
+        # Announce this leader to the connected peers that are not following it. The writes also reveal dead connections to peers that have
+        # lost power.
         self._announce(member.connected - self._learners.keys())
         self._keep_majority(translatable("no response from a majority of servers within syncLimit"))
 

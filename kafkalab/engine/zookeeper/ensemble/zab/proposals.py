@@ -53,6 +53,6 @@ def is_unfinished(tail: bytes) -> bool:
         return True
     size, _ = _ENVELOPE.unpack_from(tail)
     zxid, _, _ = _HEAD.unpack_from(tail, _ENVELOPE.size)
-    # A corrupt size field can look like a partial write. To rule that out, check that the next proposal's zxid does not appear in the
-    # remaining data.
+    # A corrupt size field can look like a partial write. To tell them apart, search the remaining data for the next proposal's zxid, which
+    # cannot be present after a partial write.
     return size > len(tail) - _ENVELOPE.size and (zxid + 1).to_bytes(9, "big", signed=True)[1:] not in tail
