@@ -81,7 +81,7 @@ _FENCED: Final = ErrorEntry(
     advice=translatable("A newer producer has the same transactional.id, or the transaction exceeded transaction.timeout.ms."),
     setting="transaction.timeout.ms",
 )
-_SESSION: Final = ErrorEntry(translatable("the broker's fetch session was evicted or has a different epoch"))
+_SESSION: Final = ErrorEntry(translatable("the fetch session was evicted from the broker's cache, or its epoch does not match"))
 
 CATALOG: Final = {
     "NOT_ENOUGH_REPLICAS": ErrorEntry(
@@ -95,7 +95,7 @@ CATALOG: Final = {
     ),
     "NOT_ENOUGH_REPLICAS_AFTER_APPEND": ErrorEntry(
         _TOO_FEW,
-        advice=translatable("The ISR shrank after the batch was written. Without idempotence, a retry writes it twice."),
+        advice=translatable("The ISR shrank after the batch was written. Without idempotence, retrying the batch creates duplicates."),
         write_advice=_START_REPLICAS,
     ),
     "REQUEST_TIMED_OUT": ErrorEntry(
@@ -120,13 +120,13 @@ CATALOG: Final = {
         ),
     ),
     "UNKNOWN_TOPIC_OR_PARTITION": ErrorEntry(
-        translatable("the partition count of {topic} is {partitions}"),
+        translatable("{topic} has a partition count of {partitions}"),
         translatable(
             "no such topic; auto.create.topics.enable is {broker_creates_topics}, allow.auto.create.topics is {client_creates_topics}"
         ),
         translatable("the topic is unknown to the broker"),
         advice=translatable("Check the name, or create the topic. A new topic takes a moment to propagate to all brokers."),
-        command_advice=translatable("It has already been deleted."),
+        command_advice=translatable("The topic has already been deleted."),
     ),
     "UNKNOWN_TOPIC_ID": ErrorEntry(translatable("the topic with this ID was deleted or is not yet known to the broker")),
     "NOT_LEADER_OR_FOLLOWER": ErrorEntry(*_LEADER_REASONS, advice=_FOLLOWS_METADATA),
@@ -136,7 +136,7 @@ CATALOG: Final = {
     "FENCED_LEADER_EPOCH": _LEADER_EPOCH,
     "UNKNOWN_LEADER_EPOCH": _LEADER_EPOCH,
     "OFFSET_NOT_AVAILABLE": ErrorEntry(
-        translatable("the new leader's high watermark ({high_watermark}) has not yet caught up to the start of its leader epoch")
+        translatable("the new leader's high watermark ({high_watermark}) is still below the first offset of its leader epoch")
     ),
     "KAFKA_STORAGE_ERROR": ErrorEntry(translatable("the broker cannot use the partition's log directory")),
     "FETCH_SESSION_ID_NOT_FOUND": _SESSION,
@@ -203,7 +203,7 @@ CATALOG: Final = {
     **dict.fromkeys(
         (f"{resource}_AUTHORIZATION_FAILED" for resource in ("TOPIC", "GROUP", "CLUSTER", "TRANSACTIONAL_ID")),
         ErrorEntry(
-            translatable("the ACLs do not allow it"),
+            translatable("the ACLs do not allow this request"),
             advice=translatable("The Denied requests tab shows the reason and a command that would allow the request."),
             tool_hint=_ACL,
         ),
@@ -216,7 +216,7 @@ CATALOG: Final = {
     "INVALID_REPLICATION_FACTOR": ErrorEntry(
         command_advice=translatable("Lower the replication factor to the number of online brokers, or restart the brokers that are down.")
     ),
-    "INVALID_PARTITIONS": ErrorEntry(command_advice=translatable("Choose at least one partition.")),
+    "INVALID_PARTITIONS": ErrorEntry(command_advice=translatable("The number of partitions must be at least 1.")),
     "INVALID_TOPIC_EXCEPTION": ErrorEntry(
         command_advice=translatable("Use at most 249 letters, digits, dots, hyphens and underscores."),
         client_tool_hint="Topic names can contain only ASCII letters, digits, '.', '_' and '-'. Internal topics are read-only.",

@@ -149,7 +149,7 @@ class DesktopApp(Session):
         if self._closing is None and self.host.may_start:
             self._start_again.setText(tr("Start again"))
             self.window.tell(
-                tr("{reason} The cluster's nodes have also exited.").format(reason=tr_message(why)), error=True, action=self._start_again
+                tr("{reason} The cluster's nodes have also stopped.").format(reason=tr_message(why)), error=True, action=self._start_again
             )
 
     def _end_all(self) -> None:

@@ -114,7 +114,7 @@ class RecordingWindow(QObject):
                 self._appear.stop()
                 self.window.show()
         elif wanted_ms is not None:
-            context.recording_words += " · " + tr("the view will jump to {time} when the recording has loaded").format(
+            context.recording_words += " · " + tr("the view will jump to {time} after the recording has loaded").format(
                 time=format_clock(wanted_ms)
             )
             if not self._has_begun:

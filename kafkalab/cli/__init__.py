@@ -268,7 +268,8 @@ def simulate(
     ] = True,
     group_protocol: Annotated[str, typer.Option(help="Group protocol: classic, consumer, streams or share.")] = "classic",
     transactors: Annotated[
-        int | None, typer.Option(help="Number of transactional producers (default: up to three in half of the --wide runs).")
+        int | None,
+        typer.Option(help="Number of transactional producers (default: with --wide, half of the runs use one to three; otherwise none)."),
     ] = None,
     jobs: Annotated[int, typer.Option(help="Number of parallel processes (0 = one per CPU).")] = 0,
     seconds: Annotated[float, typer.Option(help="Time in seconds after which no new seed is started (0 = no limit).")] = 0.0,

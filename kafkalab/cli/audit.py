@@ -59,7 +59,12 @@ def audit(
     ] = None,
     records: Annotated[
         int | None,
-        typer.Option(metavar="N", min=1, max=RECORDS_MAX, help="Number of records per feed (default: 120, or each line of FILE once)."),
+        typer.Option(
+            metavar="N",
+            min=1,
+            max=RECORDS_MAX,
+            help="Number of test records per --feed topic (default: 120, or one for each line of FILE).",
+        ),
     ] = None,
     expect: Annotated[
         str | None,
@@ -86,13 +91,15 @@ def audit(
     ] = None,
     jobs: Annotated[int, typer.Option(metavar="N", min=1, max=JOBS_MAX, help="Number of cases to run in parallel.")] = 1,
     time_limit: Annotated[
-        float, typer.Option(metavar="SECONDS", help="Time allowed for the application to start, to recover, and to drain the feed.")
+        float,
+        typer.Option(metavar="SECONDS", help="Time allowed for the application to start, to recover, and to consume the test records."),
     ] = 90,
     watch: Annotated[
         float,
         typer.Option(
             metavar="SECONDS",
-            help="Idle time after which a feed counts as drained. Without a feed, the maximum duration of the fault-free run.",
+            help="Idle time after which the test records are considered fully consumed. Without --feed, the maximum duration of the "
+            "fault-free run.",
         ),
     ] = 15,
     strict: Annotated[bool, typer.Option("--strict", help="Treat warnings as failures.")] = False,

@@ -90,7 +90,7 @@ def _declared(
     ] = None,
     compose_service: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="With --compose: broker service that selects the cluster (default: the first broker)."),
+        typer.Option(metavar="NAME", help="With --compose: name of a broker service in the cluster to start (default: the first broker)."),
     ] = None,
     env_file: Annotated[
         list[Path] | None,
@@ -114,7 +114,7 @@ def _declared(
         bool | None,
         typer.Option(
             "--secure/--no-secure",
-            help="Enable TLS, authentication and ACLs with generated keys and passwords. The choice is saved in the data directory.",
+            help="Enable TLS, authentication and ACLs with generated keys and passwords. This setting is saved in the data directory.",
         ),
     ] = None,
     kafka_version: Annotated[
@@ -132,7 +132,7 @@ def _declared(
     schema_registry: Annotated[
         bool | None,
         typer.Option(
-            "--schema-registry/--no-schema-registry", help="Also run a schema registry. The choice is saved in the data directory."
+            "--schema-registry/--no-schema-registry", help="Also run a schema registry. This setting is saved in the data directory."
         ),
     ] = None,
     schema_registry_port: Annotated[
@@ -274,5 +274,5 @@ def _said_by(environment: Mapping[str, str]) -> dict[str, Any]:
             try:
                 said[name] = kind(text)
             except ValueError:
-                raise ValueError(f"KAFKALAB_{name.upper()} was {text!r}; it must be a number.") from None
+                raise ValueError(f"KAFKALAB_{name.upper()} must be a number, not {text!r}.") from None
     return said

@@ -44,7 +44,8 @@ def execute(
     record_contents: RecordContents = True,
     quiet: Quiet = False,
     opens_app: Annotated[
-        bool, typer.Option("--open", help="Show the run in the app. If the command fails, keep the cluster until the window is closed.")
+        bool,
+        typer.Option("--open", help="Show the run in the app. If the command fails, keep the cluster running until the window is closed."),
     ] = False,
 ) -> None:
     """Run a command against a dedicated cluster, and return the command's exit status.

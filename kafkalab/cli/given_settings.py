@@ -66,8 +66,8 @@ def _warn_of_unused_folder(config_file: Path) -> None:
     if formatted := [text for text in folders if text and os.path.exists(Path(text, META_PROPERTIES_FILE))]:
         alone = f", or add --data-dir {formatted[0]}" if len(folders) == 1 else ""
         _log.warning(
-            "%s is formatted, but is NOT used. KafkaLab is starting a separate cluster that does not have that directory's "
-            "cluster ID, users or records. To start the formatted node and keep its records, run kafka-server-start.sh %s%s",
+            "%s is formatted but will NOT be used. KafkaLab is starting a separate cluster that does not have that directory's cluster ID, "
+            "users or records. To start the formatted node and keep its records, run kafka-server-start.sh %s%s",
             ", ".join(formatted),
             config_file,
             alone,

@@ -31,12 +31,14 @@ def read_moment(text: str, start_ms: float, end_ms: float) -> float:
             clock = time.fromisoformat(text if ":" in text else "")
             moments = [datetime.combine(day, clock).timestamp() * 1000 for day in (start.date(), start.date() + timedelta(days=1))]
     except ValueError:
-        raise typer.BadParameter(f"{text!r} is neither seconds such as +12.5 nor a time such as 14:03:20.250", param_hint="--at") from None
+        raise typer.BadParameter(
+            f"{text!r} is not a valid time. Use seconds from the start (+12.5) or a time of day (14:03:20.250)", param_hint="--at"
+        ) from None
     for at_ms in moments:
         if start_ms - ROUNDING_MS <= at_ms <= end_ms + ROUNDING_MS:
             return min(max(at_ms, start_ms), end_ms)
     span = f"from {start:%H:%M:%S} to {end:%H:%M:%S}, which is +{(end_ms - start_ms) / 1000:.3f}"
-    raise typer.BadParameter(f"{text} is not in the recording. It runs {span}.", param_hint="--at")
+    raise typer.BadParameter(f"{text} is outside the recording, which runs {span}.", param_hint="--at")
 
 
 def open_file(

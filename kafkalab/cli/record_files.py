@@ -212,7 +212,7 @@ def _format(part: str, given: str, message: str, registry: str, bootstrap: str, 
         if given in [kind for kind in FormatKind if not kind.needs_file]:
             return FormatChoice(FormatKind(given))
         if not (path := Path(given)).is_file():
-            raise typer.BadParameter(f"{given!r} is neither a format nor a file. Use {_FORMAT_HELP}", param_hint=flag)
+            raise typer.BadParameter(f"{given!r} is not a known format or an existing file. Use {_FORMAT_HELP}", param_hint=flag)
         kind = kind_of_file(path)
         language_of(kind).from_file(path)
     except FormatError as error:

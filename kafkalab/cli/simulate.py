@@ -223,9 +223,9 @@ def _check_numbers(*, seeds: int, minutes: float, partitions: int, jobs: int, se
     }
     for name, (value, low) in lowest.items():
         if not low <= value < math.inf:
-            raise ValueError(f"--{name} was {value:g}; it must be {low} or more.")
+            raise ValueError(f"--{name} must be at least {low}, not {value:g}.")
     if not 0 < minutes < math.inf:
-        raise ValueError(f"--minutes was {minutes:g}; it must be more than 0.")
+        raise ValueError(f"--minutes must be greater than 0, not {minutes:g}.")
 
 
 def _check_zookeeper(servers: int, migration: str | None, kinds: tuple[str, ...], group_protocol: str) -> None:
@@ -263,7 +263,7 @@ def _checked(config: dict[str, str], brokers: int, *, on_zookeeper: bool) -> dic
     """
     for key in filter(is_provider_setting, config):
         raise ConfigError(
-            key, None, f"{key} cannot be set: a simulation must depend only on its seed and options. Specify the values directly."
+            key, None, f"{key} cannot be set: config providers are not supported in simulations. Specify the values directly."
         )
     node_settings(config, brokers, on_zookeeper=on_zookeeper)
     ZooKeeperSettings.parse(ensemble_settings(config))

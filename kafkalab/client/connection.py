@@ -241,7 +241,7 @@ class ClientConnection:
         frame = self._read(size)
         correlation_id, body_at = read_response_header(api_key, version, frame)
         if correlation_id != self._correlation_id:
-            raise DecodeError(f"a response to request {correlation_id}, not {self._correlation_id}")
+            raise DecodeError(f"expected correlation id {self._correlation_id}, received {correlation_id}")
         return frame, body_at
 
     def _read(self, size: int) -> bytes:

@@ -14,7 +14,8 @@ _UNTRUSTED: Final = translatable(
     "The certificate of {address} was issued by an unknown CA. Add the CA to the trust store (ssl.truststore.location)."
 )
 _WEAK: Final = translatable(
-    "The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 and 2048 bits."
+    "The certificate of {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a "
+    "SHA-256 signature and a 2048-bit key."
 )
 _NO_TLS: Final = translatable("{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.")
 _REFUSED: Final = translatable("{address} does not accept this client's certificate ({reason}). Check ssl.keystore.location.")

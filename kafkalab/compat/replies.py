@@ -64,7 +64,7 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
         "Moving {topic}-{partition} was accepted, but it was not done after {seconds:g} s."
     ),
     "Port {port} on {host} is in use by another process. {reason}": "Port {port} on {host} is in use by another program. {reason}",
-    "No free port range was found nearby.": "No range of free ports was found near it.",
+    "No free port range was found near that port.": "No range of free ports was found near it.",
     "Port {port} on {host} (listener {listener}) is in use by another process. {reason}": (
         "Port {port} on {host}, meant for listener {listener}, is in use by another program. {reason}"
     ),
@@ -76,7 +76,7 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
         "No other broker in service can take the replica of {partition}. Add or restart a broker first."
     ),
     "the ZooKeeper ensemble has no leader": "no ZooKeeper node leads the ensemble",
-    "{left} of {count} {nodes} remaining ({reason})": "{left} of {count} {nodes} are left ({reason})",
+    "only {left} of {count} {nodes} are still available ({reason})": "{left} of {count} {nodes} are left ({reason})",
     "no broker is currently the controller (epoch {epoch})": "no broker is the controller (epoch {epoch})",
     "the controller quorum has no leader (epoch {epoch})": "no controller leads the quorum (epoch {epoch})",
     "ZooKeeper node {node_id} is not following the leader": "ZooKeeper node {node_id} does not follow the leader",
@@ -104,8 +104,8 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "{path} cannot be read: {reason}. Fix the file, or specify a Kafka installation directory.": (
         "{path} cannot be read: {reason}. Correct it, or name a Kafka folder."
     ),
-    "This requires a one-time download of Apache Kafka jars ({size} MB). Allow it with the download argument, or set kafka_home to "
-    "a Kafka installation directory.": (
+    "Apache Kafka JARs ({size} MB) must be downloaded first. Pass the download argument to allow this one-time download, or set kafka_home "
+    "to a Kafka installation directory.": (
         "This needs {size} MB of Apache Kafka's jars, which are fetched once. Allow that with the argument download, or name a Kafka "
         "folder with kafka_home."
     ),
@@ -163,7 +163,7 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "Creating the WordCount demo topics": "Creating the topics of the word count",
     "Topic {topic} does not exist.": "There is no topic {topic}.",
     "Invalid migration target {goal!r}. Use one of: {goals}.": "A migration goes until one of {goals}, not {goal!r}.",
-    "A migration requires all brokers. Start the cluster with brokers {ids} included.": (
+    "All brokers must be running for a migration. Restart the cluster so that it includes brokers {ids}.": (
         "All brokers must take part in a migration. Start the cluster with brokers {ids} too."
     ),
     "no broker is currently the controller": "no broker is the controller",
@@ -188,8 +188,10 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "This cluster already runs in KRaft mode. To try a migration, start a cluster in ZooKeeper mode (--zookeeper 3).": (
         "This cluster runs on KRaft. A migration begins with a cluster on ZooKeeper (--zookeeper 3)."
     ),
-    "Broker {broker} does not report its current throttle rate, so the rate could not be restored afterward. Move the replicas "
-    "without a throttle.": ("Broker {broker} hides the rate of its throttle, so it could not be restored. Move without a throttle."),
+    "Cannot apply a throttle: broker {broker} does not report its current throttle rate, so that rate could not be restored afterward. "
+    "Move the replicas without a throttle.": (
+        "Broker {broker} hides the rate of its throttle, so it could not be restored. Move without a throttle."
+    ),
     "The reassignment did not complete within {seconds} s and is still running. Use cancel-moves to cancel it.": (
         "The replicas are still moving after {seconds} s. The move continues; cancel-moves ends it."
     ),
@@ -215,7 +217,7 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "Compaction is still running after {seconds:g} s.": "The compaction goes on after {seconds:g} s.",
     "Node {node_id} does not exist. Available nodes: {ids}.": "There is no node {node_id}; there are {ids}.",
     "the process of node {node_id} exited": "the process of node {node_id} ended",
-    "its process exited with status {status}": "its process ended with exit status {status}",
+    "the node's process exited with status {status}": "its process ended with exit status {status}",
     "Rule {rule} does not exist. Available rules: {ids}.": "There is no rule {rule}; there are {ids}.",
     "All ports from {first} to {last} on {host} are in use.": "No port from {first} to {last} on {host} is free.",
     "Cannot listen on {host}: {error}. {advice}": "No listener can be opened on {host}: {error}. {advice}",
@@ -293,6 +295,41 @@ RELEASED_TEMPLATES: Final[Mapping[str, str]] = {
     "Records starting at offset {offset} have just become eligible for compaction (min.compaction.lag.ms).": (
         "Records from offset {offset} on have just become old enough (min.compaction.lag.ms)."
     ),
+    "The host must be an IP address or host name of this machine. Change --host or the listeners config.": (
+        "Brokers can only listen on addresses and names of this machine: set another with --host, or in listeners."
+    ),
     "Usage: {usage}; invalid argument {word!r}.": "Usage: {usage}; {word!r} does not fit.",
     "{word!r} is not one of {choices}.": "{word!r} is none of {choices}.",
+    "The certificate of {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a "
+    "SHA-256 signature and a 2048-bit key.": (
+        "The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 "
+        "and 2048 bits."
+    ),
+    "controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is below the "
+    "high watermark {high_watermark}": (
+        "controller {leader_id}, the leader of epoch {epoch}, requests a truncation of the metadata log to offset {offset}, which is below "
+        "the high watermark {high_watermark}"
+    ),
+    "the metadata log could not be replaced with the snapshot {path}: {reason}": "{path} cannot replace the metadata log: {reason}",
+    "Timed out waiting for a connection to ZooKeeper at {address}. Start ZooKeeper, or check zookeeper.connect.": (
+        "Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect."
+    ),
+    "This command cannot simulate a full disk. Use fill_disk instead.": "To fill a disk, use fill_disk.",
+    "seconds_ago must be a number of seconds and cannot exceed one million years.": (
+        "seconds_ago must be a number of seconds, at most a million years."
+    ),
+    "the cluster state is unknown": "its state is unknown",
+    "The cluster failed to become ready: {reason}.": "The cluster cannot become ready: {reason}.",
+    "{program} has stopped processing records.": "{program} has stopped processing.",
+    "The broker is not running (state: {state}).": "The broker is not running; it is {state}.",
+    "Node {node_id} cannot be started because it is {state}.": "Node {node_id} cannot be started: it is {state}.",
+    "Node {node_id} cannot be killed because it is {state}.": "Node {node_id} cannot be killed: it is {state}.",
+    "Node {node_id} cannot be stopped because it is {state}.": "Node {node_id} cannot be stopped: it is {state}.",
+    "the node exited unexpectedly": "it exited unexpectedly",
+    "Node {node_id} cannot be paused because it is {state}.": "Node {node_id} cannot be paused: it is {state}.",
+    "Node {node_id} cannot be resumed because it is {state}.": "Node {node_id} cannot be resumed: it is {state}.",
+    "invalid JSON at line {line}, column {column}": "it is not valid JSON at line {line}, column {column}",
+    "The password in {path} must be at most 200 ASCII characters long and must not contain spaces, quotes or backslashes.": (
+        "The password in {path} can have up to 200 ASCII characters, without spaces, quotes or backslashes."
+    ),
 }

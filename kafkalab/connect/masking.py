@@ -35,7 +35,7 @@ def unmasked(edited: str, original: str) -> str:
         return edited
     if len(pieces) - 1 != len(passwords):
         raise ValueError(
-            translatable("Cannot match the placeholder {mask} to a saved password. Enter the password again.").format(mask=MASK)
+            translatable("No saved password was found for the masked value {mask}. Enter the password again.").format(mask=MASK)
         )
     return "".join(piece + password for piece, password in zip(pieces, [*passwords, ""], strict=True))
 

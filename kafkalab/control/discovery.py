@@ -27,7 +27,7 @@ DIRECTORY_VARIABLE: Final = "KAFKALAB_LABS"
 URL_VARIABLE: Final = "KAFKALAB_URL"
 TOKEN_VARIABLE: Final = "KAFKALAB_TOKEN"
 VERSION_MISMATCH: Final = translatable(
-    "The cluster {name} runs KafkaLab {theirs}, which KafkaLab {ours} cannot control. Use the same version for both."
+    "The cluster {name} runs KafkaLab {theirs} and cannot be controlled from KafkaLab {ours}. Use the same version for both."
 )
 _SUFFIX: Final = ".kafkalab-lab"
 _OWNER_NOTE: Final = "lab"

@@ -127,7 +127,7 @@ class LabMirror(ClusterProxy):
             if self._facts is None:
                 reason = str(e)
         except (ConfigError, *MALFORMED) as e:
-            text = translatable("The cluster {name} sent data that this app cannot use: {reason}")
+            text = translatable("The cluster {name} sent data that this app cannot process: {reason}")
             reason = text.format(name=self._lab.name, reason=str(e))
         if not self._end_reason:
             cause = translatable("the connection to the cluster was closed")

@@ -110,7 +110,10 @@ class RegistryService:
                 self.url, self._port = self._listener.url, self._listener.port
                 self._listener.serve(self._load_app)
                 if not self._listener.is_loopback and not self.cluster.passwords:
-                    _log.warning("The schema registry listens on %s without a login. Anyone who can connect can change it.", self._host)
+                    _log.warning(
+                        "The schema registry listens on %s without authentication. Anyone who can connect can modify its schemas.",
+                        self._host,
+                    )
             if port is not None:
                 self._chosen_port = port
             self._remember(enabled=True)

@@ -111,7 +111,10 @@ class ControlService:
         """
         if self._cluster_options.data_dir is not None:
             raise HostError(
-                translatable("A reset deletes all records, so it needs a temporary cluster. Run kafkalab serve or exec without --data-dir.")
+                translatable(
+                    "Only temporary clusters can be reset, because a reset deletes all records. Run kafkalab serve or exec "
+                    "without --data-dir."
+                )
             )
         if self._cluster_options.zookeeper:
             raise HostError(translatable("A cluster that started in ZooKeeper mode cannot be reset. Start a new cluster."))

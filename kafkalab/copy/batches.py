@@ -42,8 +42,8 @@ LARGE_BYTES: Final = 256 << 10
 """Once a batch reaches this size or ``LARGE_RECORDS`` records, sending it separately is cheaper than merging it."""
 RECORD_HEAD_BYTES_MAX: Final = 21
 """The maximum combined size of a record's length, attributes, timestamp delta and offset delta fields."""
-UNDECIDED: Final = translatable("The leader does not yet know the outcome of the transaction at offset {offset}.")
-SHORTER: Final = translatable("The log has lost records and now ends before offset {offset}.")
+UNDECIDED: Final = translatable("The partition leader cannot tell yet whether the transaction at offset {offset} was committed or aborted.")
+SHORTER: Final = translatable("The log was truncated and now ends before offset {offset}.")
 
 _varint = lru_cache(maxsize=1 << 15)(encode_varint)
 

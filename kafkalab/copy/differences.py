@@ -91,12 +91,12 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
             yield from _key_differences(comparison.transfer, source, target, may_have_expired=may_have_expired)
     elif surplus < 0:
         text = translatable(
-            "{partition}: the target has deleted records that the source still has ({count:,}). "
-            "Check the target's retention, delete the target topic and copy again."
+            "{partition}: records that still exist on the source have been deleted from the target ({count:,}). Check the target's "
+            "retention settings, delete the target topic and copy again."
         )
         yield Difference(text.format(partition=partition, count=-surplus), is_problem=True)
     elif surplus:
-        text = translatable("{partition}: the target still has records that the source has deleted ({count:,}).")
+        text = translatable("{partition}: records that have been deleted from the source still exist on the target ({count:,}).")
         yield Difference(text.format(partition=partition, count=surplus))
     if comparison.has_new_timestamps:
         yield Difference(translatable("{partition}: the target replaced the timestamps (LogAppendTime).").format(partition=partition))
@@ -134,14 +134,14 @@ def _key_differences(transfer: PartitionTransfer, source: range, target: range, 
             missing.discard(key)
     if stale := [key for key in is_stale if is_stale[key]]:
         text = translatable(
-            "{partition}: the target still has keys that the source has deleted ({count:,}, for example {key}). "
-            "To remove them, write tombstones to the target, or delete the target topic and copy again."
+            "{partition}: keys that have been deleted from the source still exist on the target ({count:,}, for example {key}). To remove "
+            "them, write tombstones to the target, or delete the target topic and copy again."
         )
         yield Difference(text.format(partition=partition, count=len(stale), key=_key_text(min(stale))), is_problem=not may_have_expired)
     if missing:
         text = translatable(
-            "{partition}: the target has deleted keys that the source still has ({count:,}, for example {key}). "
-            "Check the target's retention, delete the target topic and copy again."
+            "{partition}: keys that still exist on the source have been deleted from the target ({count:,}, for example {key}). Check the "
+            "target's retention settings, delete the target topic and copy again."
         )
         yield Difference(text.format(partition=partition, count=len(missing), key=_key_text(min(missing))), is_problem=True)
 

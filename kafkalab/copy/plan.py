@@ -121,7 +121,7 @@ class CopiedTopic:
 
     def line(self) -> str:
         if self.target_id is None:
-            text = translatable("{topic}: create; partitions: {partitions}; replicas: {replicas}")
+            text = translatable("{topic}: create the topic (partitions: {partitions}, replicas: {replicas})")
         elif self.is_continued:
             text = translatable("{topic}: resume an earlier copy operation")
         else:
@@ -159,7 +159,7 @@ class CopyPlan:
     """The schema GUIDs found in records that reference their schema by GUID."""
 
     def lines(self) -> list[str]:
-        group = translatable("Group {group}: translate its offsets; partitions: {count}")
+        group = translatable("Group {group}: translate committed offsets (partitions: {count})")
         schema = translatable("Schema {id}: import as version {version} of {subject}")
         return [
             translatable("From {source} to {target}").format(source=self.source.bootstrap, target=self.target.bootstrap),

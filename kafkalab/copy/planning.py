@@ -119,7 +119,9 @@ class _Planner:
             plan.notes.append(translatable("Passwords, SCRAM credentials and tokens cannot be read from a cluster, and are not copied."))
 
     def _choose_topics(self, available: Collection[str]) -> list[str]:
-        missing = translatable("No source topic matches {name}. Internal topics and topics that this user cannot describe are excluded.")
+        missing = translatable(
+            "No source topic matches {name}. Internal topics and topics that this user is not authorized to describe are excluded."
+        )
         names = self._chosen(available, self._options.topics or ["*"], missing)
         skipped = service_topics(available).intersection(names).difference(self._options.topics)
         if skipped:
@@ -234,7 +236,7 @@ class _Planner:
         for partition, offsets in logs.items():
             start, end = offsets.start, max(offsets.start, stable[partition].offset)
             if end < offsets.stop:
-                text = translatable("{partition}: the copy ends at offset {offset}, where an open transaction starts.")
+                text = translatable("{partition}: copying stops at offset {offset} because an open transaction starts there.")
                 self._note(text, partition=partition, offset=end)
             if options.last is not None:
                 start = _start_of_last(FetchedLogs(source, topic.name), partition.partition, range(start, end), options.last)
@@ -242,14 +244,17 @@ class _Planner:
                 start = end if timed[partition].offset < 0 else min(end, timed[partition].offset)
             if (bookmark := earlier.get(partition)) is not None:
                 if start < bookmark.source_start:
-                    text = translatable("{partition}: the earlier copy started at offset {offset}. Older records cannot be added.")
+                    text = translatable(
+                        "{partition}: records before offset {offset} cannot be added, because an earlier run started copying at "
+                        "that offset."
+                    )
                     self._note(text, partition=partition, offset=bookmark.source_start)
                     self._plan.differences.append(self._plan.notes[-1])
                 start = bookmark.source_end
                 if offsets.stop < start:
                     text = translatable(
-                        "{partition}: the source has lost records. It now ends at offset {end}, but an earlier run copied it up "
-                        "to {offset}. Exclude the topic, or delete it on the target."
+                        "{partition}: the source has lost records. Its log now ends at offset {end}, but an earlier run copied up to "
+                        "offset {offset}. Exclude the topic, or delete it on the target."
                     )
                     self._plan.problems.append(text.format(partition=partition, end=offsets.stop, offset=start))
             topic.ranges[partition] = range(start, end)
@@ -258,10 +263,12 @@ class _Planner:
     def _add_groups(self, topics: Collection[str]) -> None:
         types = {group.group_id: group.type for group in list_groups(self._source) if not group.group_id.startswith(GROUP_PREFIX)}
         for name in self._chosen(
-            types, self._options.groups, translatable("No source group matches {name}, or this user cannot describe it.")
+            types,
+            self._options.groups,
+            translatable("No source group matches {name}, or this user is not authorized to describe the group."),
         ):
             if types[name] == "Share":
-                self._note(translatable("{group} is a share group, whose state is not copied."), group=name)
+                self._note(translatable("{group} is a share group. Share group state is not copied."), group=name)
             elif offsets := {
                 partition: commit for partition, commit in committed_offsets(self._source, name).items() if partition.topic in topics
             }:

@@ -99,7 +99,7 @@ class CopyRegistry:
             self._restore_mode(subject, previous)
         if not isinstance(response, dict) or response.get("id") != version.id:
             raise self._error(
-                translatable("The registry did not keep the schema ID {id} for {subject}.").format(id=version.id, subject=subject)
+                translatable("The registry did not preserve the schema ID {id} for {subject}.").format(id=version.id, subject=subject)
             )
 
     def _set_mode(self, subject: str, mode: str) -> None:

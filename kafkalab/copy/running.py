@@ -93,11 +93,11 @@ class CopyReport:
     def verdict(self) -> str:
         if self.is_rejected:
             return translatable(
-                "The copy is not complete because the target topic rejects some records. Change its configs with kafka-configs.sh and "
-                "copy again, or delete it and copy again with --config, which applies only to new topics."
+                "The copy is incomplete because the target topic rejected some records. Change the topic's configs with kafka-configs.sh "
+                "and copy again. Alternatively, delete the topic and copy again with --config, which applies only to new topics."
             )
         if self.is_interrupted:
-            return translatable("The copy is not complete. Run it again to resume without gaps or duplicates.")
+            return translatable("The copy is incomplete. Run it again to resume without gaps or duplicates.")
         if self.problems:
             return translatable("The copy finished with problems.")
         if self.differences:

@@ -85,7 +85,9 @@ def _note_missing_registry(plan: CopyPlan, client: CopyClient, ranges: Ranges) -
     topics = [topic for topic, partition in sampled.items() if _appears_to_use_schemas(client, partition, ranges[partition])]
     if topics:
         flags = [f"--{name}-schema-registry" for name, side in (("from", plan.source), ("to", plan.target)) if side.registry is None]
-        text = translatable("Records in {topics} appear to use schemas, which are copied only if both registries are known. Set {flags}.")
+        text = translatable(
+            "Records in {topics} appear to use schemas. To copy the schemas, KafkaLab needs the URLs of both registries. Set {flags}."
+        )
         plan.notes.append(text.format(topics=", ".join(topics), flags=", ".join(flags)))
         if len(flags) == 1:
             plan.differences.append(plan.notes[-1])
@@ -137,7 +139,7 @@ class _SchemaPlanner:
     def _note_missing(self, subject: str, ids: list[SchemaId]) -> None:
         text = translatable("{subject}: some records appear to use schema IDs that the source registry does not have, such as {id}.")
         if len(ids) == MISSES_MAX:
-            text = translatable("{subject}: the search for schemas stopped after {count} IDs that the source registry does not have.")
+            text = translatable("{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.")
         self._plan.notes.append(text.format(subject=subject, id=ids[0], count=len(ids)))
         # Without a subject, the data is probably in another binary format.
         if self._source.numbers(subject):
@@ -180,7 +182,11 @@ class _SchemaPlanner:
                 return [versions[key] for key in order.static_order()]
         except CycleError:
             pass
-        raise CopyError(translatable("The schemas have circular references, or there are more than {count:,}.").format(count=VERSIONS_MAX))
+        raise CopyError(
+            translatable(
+                "The schemas cannot be copied because they have circular references or exceed the limit of {count:,} schemas."
+            ).format(count=VERSIONS_MAX)
+        )
 
     def check_target(self) -> list[str]:
         """Find the schema versions that the target does not have yet, and add them to the plan. Return any conflicts."""

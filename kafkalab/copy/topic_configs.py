@@ -87,7 +87,10 @@ class ConfigPlanner:
         except BrokerError as error:
             if error.error not in REJECTIONS:
                 raise
-            text = translatable("The target rejects {topic} ({error}). Adjust it with --config, --drop-config or --replication-factor.")
+            text = translatable(
+                "The target rejected topic {topic} ({error}). Adjust the topic's settings with --config, --drop-config or "
+                "--replication-factor."
+            )
             raise CopyError(text.format(topic=topic.name, error=error)) from error
         for key in RECORD_CONFIGS:
             if key in source and key in effective and key not in topic.settings and not self._options.drops(key):
@@ -182,7 +185,7 @@ class ConfigPlanner:
             text = translatable("{topic}: the replication factor is lowered from {old} to {new} because the target has too few brokers.")
             self._note(topic, text, old=original, new=topic.replication_factor)
         elif topic.replication_factor > original:
-            text = translatable("{topic}: the replication factor is raised from {old} to {new} to meet the target's defaults.")
+            text = translatable("{topic}: the replication factor is raised from {old} to {new} to match the target's defaults.")
             self._note(topic, text, old=original, new=topic.replication_factor)
 
     def _choose_overrides(self, topic: CopiedTopic, source: Mapping[str, Setting], defaults: TargetDefaults) -> None:
@@ -195,7 +198,8 @@ class ConfigPlanner:
                 self._note(topic, translatable("{topic}: {key}={value} does not apply to the target and is skipped."), key=key, value=value)
             elif default and _is_less_durable(key, value, default):
                 text = translatable(
-                    "{topic}: {key}={value} is less durable than the target's default and is skipped. Use --config to set it."
+                    "{topic}: {key}={value} is skipped because it gives weaker durability than the target's default. To set it anyway, "
+                    "use --config."
                 )
                 self._note(topic, text, key=key, value=value)
             else:

@@ -28,7 +28,7 @@ from kafkalab.engine.protocol.bodies import produce_body
 from kafkalab.records.reading.logs import Logs, OutOfRange
 
 _LOG_MISMATCH: Final = translatable(
-    "The target log does not match the saved progress. Either another copy operation is writing to it, or it has lost records."
+    "The target log does not match the saved progress. Either another copy operation is writing to the log, or the log has lost records."
 )
 
 

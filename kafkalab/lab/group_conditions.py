@@ -22,7 +22,7 @@ def why_unstable(group: GroupSnapshot | None, members: int | None) -> str | None
         return translatable("the group does not exist")
     if group.state == ("Empty" if members == 0 else "Stable") and members in (None, len(group.members)):
         return None
-    return translatable("its state is {state} and its member count is {count}").format(state=group.state, count=len(group.members))
+    return translatable("the group is in state {state} (members: {count})").format(state=group.state, count=len(group.members))
 
 
 def why_lagging(cluster: ClusterSnapshot, group_id: str, topic: str | None, read: ReadRecords) -> str | None:
@@ -38,14 +38,16 @@ def why_lagging(cluster: ClusterSnapshot, group_id: str, topic: str | None, read
     known = [*group.committed, *(partition for member in group.members for partition in member.assignment)]
     topics = {partition.topic for partition in known} & cluster.topics.keys() if topic is None else {topic}
     if not topics:
-        return translatable("it has no assignments or committed offsets")
+        return translatable("the group has no assignments or committed offsets")
     for state in (state for name in sorted(topics) for state in cluster.topics[name].partitions):
         if state.leader not in state.replica_states:
             return translatable("{topic}-{partition} has no leader").format(topic=state.topic, partition=state.partition)
         partition = TopicPartition(state.topic, state.partition)
         offset = max(group.committed.get(partition, 0), state.replica_states[state.leader].log_start_offset)
         if _has_records(state, offset, read):
-            return translatable("its lag on {partition} is {lag}").format(partition=str(partition), lag=state.high_watermark - offset)
+            return translatable("the group has a lag of {lag} on {partition}").format(
+                partition=str(partition), lag=state.high_watermark - offset
+            )
     return None
 
 

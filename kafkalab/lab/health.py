@@ -69,7 +69,7 @@ def why_never_ready(nodes: Sequence[NodeFacts]) -> str | None:
         needed = 1 if role == "broker" else len(mine) // 2 + 1
         if mine and len(mine) - len(gone) < needed:
             why = joined((joined((_state_of(role, node), node.failure), ": ") for node in gone), "; ")
-            text = translatable("{left} of {count} {nodes} remaining ({reason})")
+            text = translatable("only {left} of {count} {nodes} are still available ({reason})")
             return text.format(left=len(mine) - len(gone), count=len(mine), nodes=nouns, reason=why)
     return None
 
@@ -106,7 +106,7 @@ def why_no_leader(cluster: ClusterSnapshot, topic: str, partition: int, other_th
         return translatable("broker {node_id} is not running and has not been replaced").format(node_id=state.leader)
     replica = state.replica_states.get(state.leader)
     if replica is None or not replica.is_leader:
-        return translatable("broker {node_id} was elected but has not taken over yet").format(node_id=state.leader)
+        return translatable("broker {node_id} was elected but is not serving as the leader yet").format(node_id=state.leader)
     return None
 
 

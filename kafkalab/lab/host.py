@@ -844,7 +844,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _wait_until_healthy(self, deadline: float, *, partitions: bool, only_running: bool) -> None:
         timeout = max(0.0, seconds_left(deadline))
-        found = translatable("its state is unknown")
+        found = translatable("the cluster state is unknown")
         with self._levels_until(deadline, kinds=None if partitions else (BrokerKey, QuorumKey, EnsembleKey, ZkBrokerKey)) as versions:
             for levels in versions:
                 nodes = self._supervisor.facts()
@@ -852,7 +852,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
                 if not found:
                     return
                 if only_running and (why := why_never_ready(nodes)):
-                    raise HostError(translatable("The cluster cannot become ready: {reason}.").format(reason=why))
+                    raise HostError(translatable("The cluster failed to become ready: {reason}.").format(reason=why))
         raise HostError(
             translatable("The cluster is still not healthy after {seconds:.1f} s: {reason}.").format(seconds=timeout, reason=found)
         )

@@ -159,7 +159,7 @@ class ClusterMigration:
     def _check_all_brokers_present(self) -> None:
         known = remembered_plan(self._data_dir) or self._planned()
         if absent := {node.node_id for node in known.brokers if not node.has_left} - self._modes.brokers.keys():
-            text = translatable("A migration requires all brokers. Start the cluster with brokers {ids} included.")
+            text = translatable("All brokers must be running for a migration. Restart the cluster so that it includes brokers {ids}.")
             raise HostError(text.format(ids=listed(absent)))
 
     def _start_nodes_that_are_down(self) -> None:

@@ -117,7 +117,7 @@ def _prove_step(play: LessonPlay, ending: threading.Event) -> None:
         raise Violated(f"the 'expect:' condition is not met: {_described(play, unmet)}")
     _prove_no_surprise(play, "at the end of the step")
     if alarms:
-        raise Violated(f"an unexpected state or a failure is reported on the correct path: {alarms[0]}")
+        raise Violated(f"the correct solution triggers a warning or a failure: {alarms[0]}")
     if play.missing:
         raise Violated(f"the lesson text shows 'none' for {{{play.missing[0]}}}")
     if step.explanation and not play.view.step.is_done:
@@ -183,17 +183,17 @@ def _prove_rejected(play: LessonPlay, wrong: WrongSolution, ending: threading.Ev
             _poll_until(play, new_warnings, WAIT_TIMEOUT_S, ending)
             _ends_within(play, step.steady_s + REJECTED_S, ending)
         if play.view.step.is_done:
-            raise Violated(f"it is accepted as correct: {_described(play, step.until)}")
+            raise Violated(f"the wrong solution is accepted as correct: {_described(play, step.until)}")
         if not step.test and not new_warnings():
-            raise Violated("no explanation is shown. Add a 'failed:' or 'unexpected:' condition for it")
+            raise Violated("no explanation is shown. Add a 'failed:' or 'unexpected:' condition for this wrong solution")
         if wrong.undo:
             play.attempt(wrong.undo)
             _prove_no_problem(play)
             _poll_until(play, lambda: not new_warnings(), WAIT_TIMEOUT_S, ending)
             if play.view.step.is_done:
-                raise Violated(f"its 'undo:' solves the step: {_described(play, step.until)}")
+                raise Violated(f"the 'undo:' line completes the step: {_described(play, step.until)}")
             if remaining := new_warnings():
-                raise Violated(f"its explanation remains after 'undo:': {remaining[0].condition.describe(play.situation)}")
+                raise Violated(f"the explanation is still shown after 'undo:': {remaining[0].condition.describe(play.situation)}")
 
 
 def _warnings(play: LessonPlay) -> list[Surprise]:

@@ -118,7 +118,9 @@ def read_outline(path: Path) -> list[SourceSection]:
             raise _no_title(path, number)
         elif line == "```":
             raise LessonError(
-                path, number, translatable("There is no open code block to close. Start a block with ```lesson, ```sh or ```python.")
+                path,
+                number,
+                translatable("This line closes a code block that was never opened. Start a block with ```lesson, ```sh or ```python."),
             )
         elif line.startswith("```"):
             block = SourceBlock(number, line[3:].strip(), [])

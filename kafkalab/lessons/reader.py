@@ -140,7 +140,11 @@ def _check_translation(source: SourceFile, words: SourceFile) -> None:
                 text = translatable("The number of '{what}' entries differs: {wanted} in the lesson, {found} in the translation.")
                 raise LessonError(words.path, section.title.line, text.format(wanted=wanted, what=what, found=found))
         if section.right and section.right != original.right:
-            raise LessonError(words.path, section.choices[0].line, translatable("The original lesson marks a different choice as correct."))
+            raise LessonError(
+                words.path,
+                section.choices[0].line,
+                translatable("The translation marks a different answer as correct than the original lesson does."),
+            )
 
 
 def _check_labels(path: Path, section: SourceSection) -> None:
@@ -364,7 +368,7 @@ class SectionReader:
                 if key == "wrong":
                     solutions.append(WrongSolution(line, read_typed(text, self._order_sequence)))
                 elif key == "undo" and previous_key != "wrong":
-                    raise ValueError(translatable("Put 'undo:' directly after the 'wrong:' that it reverts."))
+                    raise ValueError(translatable("Put 'undo:' directly after the 'wrong:' line that it reverts."))
                 elif key == "undo" and text == _START_AGAIN:
                     solutions[-1] = solutions[-1]._replace(needs_restart=True)
                 elif key == "undo":
@@ -401,7 +405,9 @@ class SectionReader:
     def _title(self) -> str:
         phrases = [phrase for _, phrase in self._draft([self._words.title])[0].spans]
         if not phrases or not all(phrase.is_fixed for phrase in phrases):
-            text = translatable("A heading must contain text. It cannot contain live values, because it is shown before its step runs.")
+            text = translatable(
+                "A heading must contain text and must not contain live values, because headings are shown before their steps run."
+            )
             raise LessonError(self._words_path, self._words.title.line, text)
         return "".join(map(str, phrases))
 

@@ -78,5 +78,7 @@ def _check(text: str, known: Mapping[str, str], unknown: str) -> list[str]:
     has_too_few = len(arguments) < sum(not parameter.startswith("[") for parameter in wanted)
     are_valid = all(re.fullmatch(_FORMS.get(name.strip("[]"), ".+"), given) for name, given in zip(wanted, arguments, strict=False))
     if has_too_many or has_too_few or not are_valid:
-        raise ValueError(translatable("Write '{text}' as: {usage}").format(text=text, usage=f"{word} {known[word]}".strip()))
+        raise ValueError(
+            translatable("'{text}' is not valid. Expected syntax: {usage}").format(text=text, usage=f"{word} {known[word]}".strip())
+        )
     return [word, *arguments]

@@ -123,7 +123,7 @@ def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int
         reason = translatable("JSON does not support {name}. Put it in quotes, or use null.").format(name=error)
         raise JsonError(text, text.find(str(error), position), reason) from None
     except RecursionError:
-        raise JsonError(text, position, translatable("it is nested too deeply")) from None
+        raise JsonError(text, position, translatable("the JSON is nested too deeply")) from None
     except (ValueError, ArithmeticError):
         raise JsonError(text, position, translatable("a number has too many digits")) from None
     return data, _after_blanks(text, end)

@@ -34,7 +34,9 @@ def parse(state: State, content: Content) -> ParsedSchema:
         if reference.name not in texts:
             target = _resolve(state, reference, deleted=True).content
             if target.schema_type != content.schema_type:
-                raise invalid_schema(f"The reference '{reference.name}' has the type {target.schema_type}, not {content.schema_type}.")
+                raise invalid_schema(
+                    f"The reference '{reference.name}' has the schema type {target.schema_type}, but {content.schema_type} is required."
+                )
             texts[reference.name] = target.schema
             waiting += target.references
         if len(texts) > REFERENCES_MAX:

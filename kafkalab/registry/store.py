@@ -152,7 +152,7 @@ class Store:
             self._producer.flush(self._client)
         except BrokerError as e:
             # The brokers will never accept this batch, so keeping it would block all later changes.
-            _log.warning("The schema registry has abandoned an earlier write: %s", e)
+            _log.warning("The schema registry discarded an earlier write that the brokers rejected: %s", e)
             self._producer = Producer(TOPIC, Codec.NONE)
 
     def _write(self, entries: Sequence[Entry]) -> int:

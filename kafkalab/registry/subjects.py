@@ -182,7 +182,7 @@ def _assign_id(state: State, content: Content, requested: int | None) -> int:
     if equal := state.with_digest(content.digest):
         return equal[0].id
     if state.max_id == NUMBER_MAX:
-        raise RegistryError(Code.NOT_PERMITTED, "The highest possible schema id has been used. New schemas can only be imported.")
+        raise RegistryError(Code.NOT_PERMITTED, "No more schema IDs are available. New schemas can only be added by importing them.")
     return state.max_id + 1
 
 
@@ -193,7 +193,7 @@ def _assign_number(state: State, subject: str, requested: int | None, schema_id:
     if number != following and not is_import:
         raise invalid_schema(f"The next version of subject '{subject}' is {following}, not {number}.")
     if number > NUMBER_MAX or ids.get(number, schema_id) != schema_id:
-        raise RegistryError(Code.NOT_PERMITTED, f"Version {number} of subject '{subject}' is not available for a new schema.")
+        raise RegistryError(Code.NOT_PERMITTED, f"Version {number} of subject '{subject}' is already in use or out of range.")
     return number
 
 

@@ -183,7 +183,7 @@ def _ini_options(config: pytest.Config) -> dict[str, Any]:
     options = {name: config.getini(f"kafkalab_{name}") for name in ("brokers", "controllers", "zookeeper", "topics", "isolation")}
     for name in ("brokers", "controllers", "zookeeper"):
         if not str(options[name]).isdecimal():
-            raise ValueError(f"kafkalab_{name} is {options[name]!r}; it must be a number.")
+            raise ValueError(f"kafkalab_{name} must be a number, not {options[name]!r}.")
         options[name] = int(options[name])
     if config.getini("kafkalab_secure"):
         options["secure"] = True

@@ -310,7 +310,7 @@ class Workload:
 
 def _checked_rate(rate_per_s: float) -> float:
     if not 0 <= rate_per_s <= RATE_MAX_PER_S:
-        raise ValueError(f"the rate must be between 0 and {RATE_MAX_PER_S:g} records a second, not {rate_per_s}")
+        raise ValueError(f"the rate must be between 0 and {RATE_MAX_PER_S:g} records per second, not {rate_per_s}")
     return float(rate_per_s)
 
 

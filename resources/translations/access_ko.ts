@@ -241,11 +241,11 @@
       <translation>노드가 ACL을 아직 불러오지 않음</translation>
     </message>
     <message>
-      <source>Clients need Describe first, and usually Read or Write next. Both Read and Write imply Describe.</source>
+      <source>Clients first need the Describe permission, and usually also Read or Write. Granting Read or Write also grants Describe.</source>
       <translation>클라이언트에는 먼저 Describe가, 이어서 보통 Read나 Write가 필요합니다. Read와 Write에는 Describe가 포함됩니다.</translation>
     </message>
     <message>
-      <source>This operation is also allowed by Write permission on any topic. Producers need that permission anyway.</source>
+      <source>Write permission on any topic also allows this operation. Producers already need that permission.</source>
       <translation>토픽 하나에라도 Write 권한이 있으면 허용되며, 프로듀서에는 어차피 그 권한이 필요합니다.</translation>
     </message>
     <message>
@@ -257,7 +257,7 @@
       <translation>✓ 현재 허용하는 ACL: {acl}</translation>
     </message>
     <message>
-      <source>The request is denied as long as this ACL exists: {acl}</source>
+      <source>The request is denied until this ACL is removed: {acl}</source>
       <translation>이 ACL이 있는 동안에는 요청이 거부됩니다: {acl}</translation>
     </message>
     <message>
@@ -269,7 +269,7 @@
       <translation>이름이 비어 있거나, 와일드카드이거나, 표시할 수 없거나, 너무 길어서 ACL을 제안하지 않습니다.</translation>
     </message>
     <message>
-      <source>The ACL that denied this request has been removed, but no ACL allows it yet.</source>
+      <source>The ACL that denied this request has been removed, but there is still no ACL that allows the request.</source>
       <translation>이를 거부하던 ACL이 제거되었습니다. 허용하는 ACL은 아직 없습니다.</translation>
     </message>
   </context>

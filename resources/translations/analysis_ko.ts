@@ -47,7 +47,7 @@
       <translation>오프셋 {offset}의 레코드는 다른 레코드와 달리 “{key}” 헤더가 없습니다.</translation>
     </message>
     <message>
-      <source>The record at offset {offset} has {size:,} bytes, far more than the others.</source>
+      <source>The record at offset {offset} is {size:,} bytes, much larger than the other records.</source>
       <translation>오프셋 {offset}의 레코드는 {size:,}바이트로, 다른 레코드보다 훨씬 큽니다.</translation>
     </message>
     <message>
@@ -162,7 +162,7 @@
       <translation>{topic} (그룹 {group})</translation>
     </message>
     <message>
-      <source>combined for several groups that share a client ID</source>
+      <source>combined total for several groups that share a client ID</source>
       <translation>클라이언트 ID가 같은 여러 그룹의 합계</translation>
     </message>
     <message>
@@ -373,7 +373,7 @@
       <translation>새 프로듀서가 같은 transactional.id를 쓰거나 트랜잭션이 transaction.timeout.ms를 넘겼습니다.</translation>
     </message>
     <message>
-      <source>the broker's fetch session was evicted or has a different epoch</source>
+      <source>the fetch session was evicted from the broker's cache, or its epoch does not match</source>
       <translation>브로커의 페치 세션이 제거되었거나 에포크가 다름</translation>
     </message>
     <message>
@@ -381,7 +381,7 @@
       <translation>아무것도 기록되지 않았습니다. acks=all에 필요한 동기화된 복제본이 부족합니다. 빠진 브로커를 복구하거나 min.insync.replicas를 낮추세요.</translation>
     </message>
     <message>
-      <source>The ISR shrank after the batch was written. Without idempotence, a retry writes it twice.</source>
+      <source>The ISR shrank after the batch was written. Without idempotence, retrying the batch creates duplicates.</source>
       <translation>배치가 기록된 뒤 ISR이 줄었습니다. 멱등성이 없으면 재시도할 때 중복 기록됩니다.</translation>
     </message>
     <message>
@@ -425,7 +425,7 @@
       <translation>레코드가 삭제되었거나 잘렸거나 기록된 적이 없습니다. 컨슈머는 auto.offset.reset에 따라 위치를 재설정합니다.</translation>
     </message>
     <message>
-      <source>the partition count of {topic} is {partitions}</source>
+      <source>{topic} has a partition count of {partitions}</source>
       <translation>{topic} 토픽의 파티션은 {partitions}개</translation>
     </message>
     <message>
@@ -441,7 +441,7 @@
       <translation>이름을 확인하거나 토픽을 생성하세요. 새 토픽이 모든 브로커에 전파되기까지 잠시 걸립니다.</translation>
     </message>
     <message>
-      <source>It has already been deleted.</source>
+      <source>The topic has already been deleted.</source>
       <translation>이미 삭제되었습니다.</translation>
     </message>
     <message>
@@ -453,7 +453,7 @@
       <translation>이 파티션의 복제본이 있는 브로커를 시작하세요.</translation>
     </message>
     <message>
-      <source>the new leader's high watermark ({high_watermark}) has not yet caught up to the start of its leader epoch</source>
+      <source>the new leader's high watermark ({high_watermark}) is still below the first offset of its leader epoch</source>
       <translation>새 리더의 하이 워터마크({high_watermark})가 아직 에포크 시작 위치에 도달하지 않음</translation>
     </message>
     <message>
@@ -561,7 +561,7 @@
       <translation>진행 중인 트랜잭션이 이 파티션의 오프셋을 커밋함</translation>
     </message>
     <message>
-      <source>the ACLs do not allow it</source>
+      <source>the ACLs do not allow this request</source>
       <translation>ACL이 허용하지 않음</translation>
     </message>
     <message>
@@ -581,7 +581,7 @@
       <translation>복제 계수를 온라인 브로커 수 이하로 정하거나 다운된 브로커를 재시작하세요.</translation>
     </message>
     <message>
-      <source>Choose at least one partition.</source>
+      <source>The number of partitions must be at least 1.</source>
       <translation>파티션을 하나 이상 선택하세요.</translation>
     </message>
     <message>
@@ -656,7 +656,7 @@
       <translation>MarkMessage 또는 MarkOffset으로 표시한 오프셋만 커밋됩니다.</translation>
     </message>
     <message>
-      <source>With enable.auto.offset.store=false, auto-commit covers only the offsets you store.</source>
+      <source>With enable.auto.offset.store=false, only the offsets that you store explicitly are auto-committed.</source>
       <translation>enable.auto.offset.store=false이면 직접 저장한 오프셋만 자동 커밋됩니다.</translation>
     </message>
     <message>
@@ -676,7 +676,7 @@
       <translation>{library}에는 멱등성 프로듀서가 없습니다. 컨슈머가 중복을 처리하도록 하거나 멱등성을 지원하는 라이브러리를 사용하세요.</translation>
     </message>
     <message>
-      <source>Keep one consumer open and subscribe once. {library} does not support static membership.</source>
+      <source>Keep one consumer open and subscribe only once. {library} does not support static membership.</source>
       <translation>컨슈머 하나를 계속 열어 두고 한 번만 구독하세요. {library}은(는) 정적 멤버십을 지원하지 않습니다.</translation>
     </message>
     <message>
@@ -751,7 +751,7 @@
       <translation>수동 할당은 그룹 조정을 거치지 않습니다. 토픽을 구독하여 파티션을 나누거나 컨슈머마다 별도의 {setting} 값을 지정하세요.</translation>
     </message>
     <message>
-      <source>{client} fetched the same records of {partition} as another consumer. Both commit offsets for group {group} without joining it.</source>
+      <source>{client} fetched the same records from {partition} as another consumer. Both consumers commit offsets for group {group} without joining the group.</source>
       <translation>{client}이(가) {partition}에서 다른 컨슈머와 같은 레코드를 가져왔습니다. 둘 다 그룹 {group}에 참여하지 않은 채 오프셋을 커밋합니다.</translation>
     </message>
   </context>
@@ -822,7 +822,7 @@
       <translation>{client} 클라이언트가 {span} 동안 쓰지 않은 연결 {count:,}개를 브로커 {node}에 열어 두고 있습니다. 클라이언트를 만들고 닫지 않는 것으로 보입니다.</translation>
     </message>
     <message>
-      <source>Requests to a former leader</source>
+      <source>Requests sent to a former leader</source>
       <translation>이전 리더에 계속 요청</translation>
     </message>
     <message>
@@ -834,7 +834,7 @@
       <translation>{client} 클라이언트가 {span} 동안 브로커 {node}에 {partition} 파티션을 {count:,}번 요청해 NOT_LEADER_OR_FOLLOWER를 받았습니다. 리더는 브로커 {leader}입니다.</translation>
     </message>
     <message>
-      <source>Version removed in Kafka 4</source>
+      <source>API version removed in Kafka 4</source>
       <translation>Kafka 4에서 제거된 버전</translation>
     </message>
     <message>
@@ -885,7 +885,7 @@
       <translation>순서가 바뀔 위험</translation>
     </message>
     <message>
-      <source>Configure {setting} to wait for acknowledgments, so that a write cannot overtake the previous write.</source>
+      <source>Configure {setting} to wait for acknowledgments, so that records are written in the order they were sent.</source>
       <translation>나중 쓰기가 이전 쓰기를 앞지르지 않도록, 확인 응답을 기다리게 {setting} 설정을 변경하세요.</translation>
     </message>
     <message>
@@ -912,7 +912,7 @@
       <translation>지연 시간이 중요하다면 {setting} 값을 1로 설정하세요.</translation>
     </message>
     <message>
-      <source>Records from {topic} reached {client} up to {span} late, because it asks the broker to wait for {size:,} bytes ({setting}) or for {wait} ({wait_setting}).</source>
+      <source>Records from {topic} reached {client} up to {span} late, because the consumer asks the broker to wait until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}).</source>
       <translation>{topic}의 레코드가 {client}에 최대 {span} 늦게 도착했습니다. {size:,}바이트({setting})가 쌓일 때까지 최대 {wait}({wait_setting}) 동안 기다리도록 브로커에 요청하기 때문입니다.</translation>
     </message>
     <message>
@@ -920,7 +920,7 @@
       <translation>레코드가 프로듀서에서 대기함</translation>
     </message>
     <message>
-      <source>Lower {setting}. If it is already low, check whether blocking code keeps the producer from running.</source>
+      <source>Lower {setting}. If it is already low, check whether blocking code is stalling the producer.</source>
       <translation>{setting} 값을 낮추세요. 이미 낮다면 블로킹 코드가 프로듀서 실행을 막고 있는지 확인하세요.</translation>
     </message>
     <message>
@@ -955,7 +955,7 @@
       <translation>{client} 클라이언트가 하트비트를 멈춰 {group} 그룹에서 제거되었습니다. {setting}({limit}) 안에 poll하지 않은 것으로 보입니다.</translation>
     </message>
     <message>
-      <source>{client} was removed from group {group} because it did not respond to a rebalance within its rebalance timeout ({limit}). It was probably busy processing records.</source>
+      <source>{client} was removed from group {group} because it did not respond to a rebalance within its rebalance timeout ({limit}). The consumer was probably busy processing records.</source>
       <translation>{client} 클라이언트가 리밸런스 제한 시간({limit}) 안에 응답하지 않아 {group} 그룹에서 제거되었습니다. 레코드를 처리하느라 바빴던 것으로 보입니다.</translation>
     </message>
     <message>
@@ -987,7 +987,7 @@
       <translation>코디네이터가 {span} 동안 하트비트를 받지 못해 {client} 클라이언트가 {group} 그룹에서 제거되었습니다.</translation>
     </message>
     <message>
-      <source>KafkaJS sends no heartbeats while a handler runs. Call heartbeat() in it, or increase {setting}.</source>
+      <source>KafkaJS sends no heartbeats while a handler runs. Call heartbeat() from the handler, or increase {setting}.</source>
       <translation>KafkaJS는 핸들러 실행 중에 하트비트를 보내지 않습니다. 핸들러에서 heartbeat()를 호출하거나 {setting} 값을 늘리세요.</translation>
     </message>
     <message>
@@ -995,7 +995,7 @@
       <translation>{client} 클라이언트가 {group} 그룹을 떠나지 않고 연결을 끊어, {span} 동안 그 파티션을 읽는 컨슈머가 없었습니다.</translation>
     </message>
     <message>
-      <source>Kafka Streams may stay in its group even after close(). Its tasks are then not reassigned until {setting} expires.</source>
+      <source>A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned until {setting} expires.</source>
       <translation>Kafka Streams는 close() 뒤에도 그룹에 남을 수 있습니다. 그러면 그 태스크는 {setting} 동안 기다립니다.</translation>
     </message>
     <message>
@@ -1059,7 +1059,7 @@
       <translation>애플리케이션마다 다른 {setting} 값을 지정하세요. 그러지 않으면 하나가 재시작할 때마다 나머지도 리밸런스합니다.</translation>
     </message>
     <message>
-      <source>In group {group}, one consumer of {client} subscribes to {topics}, but another subscribes to {other_topics}.</source>
+      <source>In group {group}, one consumer in {client} subscribes to {topics}, but another subscribes to {other_topics}.</source>
       <translation>그룹 {group}에서 {client}의 한 컨슈머는 {topics}을(를) 구독하지만 다른 컨슈머는 {other_topics}을(를) 구독합니다.</translation>
     </message>
     <message>
@@ -1079,7 +1079,7 @@
       <translation>각 애플리케이션에 모든 레코드가 필요하면 {setting}을(를) 서로 다르게 지정하세요.</translation>
     </message>
     <message>
-      <source>{client} and {other} are both in group {group}, so each record of {topics} reaches only one of them.</source>
+      <source>{client} and {other} are both in group {group}, so each record in {topics} reaches only one of them.</source>
       <translation>{client}과(와) {other}이(가) 모두 그룹 {group}에 속해 있어 {topics}의 각 레코드가 한쪽에만 전달됩니다.</translation>
     </message>
   </context>
@@ -1094,7 +1094,7 @@
       <translation>클라이언트를 하나만 만들어 재사용하세요. 각 클라이언트는 닫힐 때까지 연결, 스레드, 버퍼를 차지합니다.</translation>
     </message>
     <message>
-      <source>{client} sent its {api} requests over {count} successive connections within {span}. It probably creates a client for each task. Earlier connections left open: {open}.</source>
+      <source>{client} opened {count} connections in a row within {span} to send {api} requests. It probably creates a client for each task. Earlier connections still open: {open}.</source>
       <translation>{client}이(가) {span} 동안 연결 {count}개를 차례로 열어 {api} 요청을 보냈습니다. 작업마다 클라이언트를 만드는 것으로 보입니다. 열려 있는 이전 연결: {open}개.</translation>
     </message>
     <message>
@@ -1212,7 +1212,7 @@
   <context>
     <name>kafkalab/analysis/findings/diagnoses/progress.py</name>
     <message>
-      <source>The consumer probably fails on that record. Catch the error, then skip the record or send it to a dead-letter topic.</source>
+      <source>The consumer probably fails to process that record. Catch the error, then skip the record or send it to a dead-letter topic.</source>
       <translation>컨슈머가 이 레코드를 처리하지 못하는 것으로 보입니다. 오류를 잡은 뒤 레코드를 건너뛰거나 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
@@ -1256,7 +1256,7 @@
       <translation>랙을 남기고 종료</translation>
     </message>
     <message>
-      <source>{client} exited with a lag of {lag:,} in {partition}. Its committed offset stayed at {offset}.</source>
+      <source>{client} exited with a lag of {lag:,} on {partition}. Its committed offset stayed at {offset}.</source>
       <translation>{client}이(가) {partition}에 랙 {lag:,}을(를) 남기고 종료했습니다. 커밋된 오프셋은 {offset}에 머물렀습니다.</translation>
     </message>
     <message>
@@ -1264,7 +1264,7 @@
       <translation>로그 끝을 넘는 오프셋 커밋</translation>
     </message>
     <message>
-      <source>The next run will skip records or reset its offset. Commit each partition's last processed offset plus one.</source>
+      <source>On its next run, the consumer will skip records or reset its offset. Commit each partition's last processed offset plus one.</source>
       <translation>다음 실행에서 레코드를 건너뛰거나 오프셋이 재설정됩니다. 파티션마다 마지막으로 처리한 오프셋에 1을 더해 커밋하세요.</translation>
     </message>
     <message>
@@ -1284,7 +1284,7 @@
       <translation>{client}에서 {count}회 연속으로 {partition}의 오프셋 {offset}부터 시작해 같은 레코드를 다시 받았습니다.</translation>
     </message>
     <message>
-      <source>The group has a later committed offset. Unless the replay is intended, do not seek at startup.</source>
+      <source>The group's committed offset is ahead of this position. Do not seek at startup unless you want to reprocess records.</source>
       <translation>그룹에 더 뒤의 오프셋이 커밋되어 있습니다. 의도한 재처리가 아니라면 시작할 때 seek를 호출하지 마세요.</translation>
     </message>
     <message>
@@ -1327,7 +1327,7 @@
       <translation>{client} 클라이언트가 {group} 그룹의 커밋된 오프셋을 찾지 못해 {topic} 토픽의 끝에서 시작했습니다. {setting} 설정 때문으로 보입니다. 건너뛴 오프셋: {count}개.</translation>
     </message>
     <message>
-      <source>Stuck on one offset</source>
+      <source>Stuck at the same offset</source>
       <translation>같은 오프셋 반복 페치</translation>
     </message>
     <message>
@@ -1590,7 +1590,7 @@
       <translation>조인하는 토픽은 파티션 수가 같아야 합니다. 파티션을 추가하거나 조인 전에 repartition()을 호출하세요.</translation>
     </message>
     <message>
-      <source>An internal topic was created with a different partition count. Delete the group and its internal topics.</source>
+      <source>An internal topic already exists with a different partition count than the topology requires. Delete the group and its internal topics.</source>
       <translation>내부 토픽이 다른 파티션 수에 맞춰 만들어졌습니다. 그룹을 내부 토픽과 함께 삭제하세요.</translation>
     </message>
     <message>
@@ -1614,7 +1614,7 @@
       <translation>재시작해도 state.dir을 유지하세요. {setting} 값이 1이면 다른 인스턴스가 저장소의 사본을 준비해 둡니다.</translation>
     </message>
     <message>
-      <source>{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks are blocked until it finishes: {tasks}.</source>
+      <source>{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks are blocked until the restore finishes: {tasks}.</source>
       <translation>애플리케이션 {group}의 {client}에서 {topics} 복원이 {span} 동안 진행 중이며 오프셋 {left}개가 남았습니다. 끝날 때까지 다음 태스크는 아무것도 처리하지 않습니다: {tasks}.</translation>
     </message>
   </context>
@@ -1701,7 +1701,7 @@
       <translation>종료 전에 트랜잭션을 커밋하거나 중단하세요. 열린 트랜잭션은 read_committed 컨슈머의 진행을 막습니다.</translation>
     </message>
     <message>
-      <source>{client} exited without acknowledging any record, so share group {group} will deliver them again.</source>
+      <source>{client} exited without acknowledging any records, so share group {group} will redeliver them.</source>
       <translation>{client}에서 확인 응답을 보내지 않고 종료했으므로 {group} 공유 그룹이 레코드를 다시 전달합니다.</translation>
     </message>
     <message>
@@ -1771,12 +1771,12 @@
   <context>
     <name>kafkalab/analysis/findings/diagnosis.py</name>
     <message>
-      <source>This is resolved.</source>
+      <source>This problem has been resolved.</source>
       <translation>해결되었습니다.</translation>
     </message>
     <message>
-      <source>This was the state when the client was last seen.</source>
-      <translation>클라이언트를 마지막으로 보았을 때의 상태입니다.</translation>
+      <source>This problem was still present when the client was last seen.</source>
+      <translation>클라이언트를 마지막으로 보았을 때에도 이 문제가 남아 있었습니다.</translation>
     </message>
     <message>
       <source>{seconds:g} s</source>
@@ -1833,7 +1833,7 @@
       <translation>{path} 파일은 전체 또는 일부의 압축을 풀면 {size:,} MB를 넘으므로 열지 않습니다.</translation>
     </message>
     <message>
-      <source>{path} cannot be opened: it would need too much memory for a file of its size. It may be damaged.</source>
+      <source>{path} cannot be opened: loading it would use an unexpectedly large amount of memory. The file may be corrupt.</source>
       <translation>{path} 파일은 크기에 비해 메모리가 너무 많이 필요하여 열 수 없습니다. 파일이 손상되었을 수 있습니다.</translation>
     </message>
   </context>
@@ -1908,7 +1908,7 @@
       <translation>{name}, 세그먼트가 교체될 때까지 메모리에 있음</translation>
     </message>
     <message>
-      <source>a lookup scans {size} from this file position to find the batch</source>
+      <source>a lookup scans {size} from this position in the file to reach the batch</source>
       <translation>여기부터 읽어 찾습니다. 이 배치까지 {size}</translation>
     </message>
     <message>
@@ -1916,7 +1916,7 @@
       <translation>이 배치</translation>
     </message>
     <message>
-      <source>+ the segment's base offset = {offset}</source>
+      <source>plus the segment's base offset = {offset}</source>
       <translation>+ 세그먼트의 기준 오프셋 = {offset}</translation>
     </message>
     <message>
@@ -2453,11 +2453,11 @@
       <translation>컨슈머가 위치를 변경함</translation>
     </message>
     <message>
-      <source>the log start offset moved past these records</source>
+      <source>the log start offset advanced past these records</source>
       <translation>로그 시작 오프셋이 이 레코드를 지나감</translation>
     </message>
     <message>
-      <source>these records reuse the offsets of lost records that the group had already fetched</source>
+      <source>these records were written at offsets that the group had already fetched before the original records were lost</source>
       <translation>그룹이 이미 가져갔다가 유실된 레코드와 오프셋이 같음</translation>
     </message>
     <message>
@@ -2505,7 +2505,7 @@
       <translation>{node}이(가) 응답하지 않은 이유를 설명하는 장애 기록이 없습니다.</translation>
     </message>
     <message>
-      <source>The /controller znode was deleted explicitly by a client or the controller. Its session had not ended.</source>
+      <source>The /controller znode was deleted explicitly by a client or the controller. The controller's ZooKeeper session was still active.</source>
       <translation>세션 종료 때문이 아니라 클라이언트나 컨트롤러 자신이 /controller를 삭제했습니다.</translation>
     </message>
     <message>
@@ -2564,7 +2564,7 @@
       <translation>인증서 거부됨</translation>
     </message>
     <message>
-      <source>no principal mapping rule</source>
+      <source>no matching principal mapping rule</source>
       <translation>주체 매핑 규칙 없음</translation>
     </message>
     <message>
@@ -2712,7 +2712,7 @@
       <translation>현재 정확함</translation>
     </message>
     <message>
-      <source>clock of {name} jumped by {seconds:+g} s</source>
+      <source>clock on {name} shifted by {seconds:+g} s</source>
       <translation>{name}의 시계 {seconds:+g}초 변경됨</translation>
     </message>
   </context>
@@ -2896,7 +2896,7 @@
       <translation>레코드 유실 가능</translation>
     </message>
     <message>
-      <source>{size} of zeros removed</source>
+      <source>{size} of zero bytes removed</source>
       <translation>0으로 채워진 {size} 제거됨</translation>
     </message>
     <message>
@@ -2922,7 +2922,7 @@
       </translation>
     </message>
     <message>
-      <source>{node} cannot use its log files for {topic}-{partition}</source>
+      <source>{node} cannot access its log files for {topic}-{partition}</source>
       <translation>{node}이(가) {topic}-{partition} 로그 파일을 사용할 수 없음</translation>
     </message>
     <message>
@@ -2934,7 +2934,7 @@
       <translation>{node}의 {name} 컴팩션 중단됨</translation>
     </message>
     <message numerus="yes">
-      <source>{name} on {node}: {n} old segments deleted, log start {log_start_offset}</source>
+      <source>{name} on {node}: {n} old segments deleted, log now starts at offset {log_start_offset}</source>
       <translation>
         <numerusform>{node}의 {name}: 오래된 세그먼트 {n}개 삭제됨, 로그 시작 {log_start_offset}</numerusform>
       </translation>
@@ -3175,7 +3175,7 @@
       <translation>ELR에서 선출됨</translation>
     </message>
     <message>
-      <source>last known leader, elected because no replica is known to have more records: {loss}</source>
+      <source>the last known leader was elected because no other replica is known to have more records: {loss}</source>
       <translation>마지막으로 알려진 리더, 레코드가 더 많다고 알려진 복제본 없음: {loss}</translation>
     </message>
     <message>
@@ -3203,7 +3203,7 @@
       <translation>{topic} 토픽 생성됨</translation>
     </message>
     <message>
-      <source>topic {topic}, requested by a client, cannot be created</source>
+      <source>topic {topic} was requested by a client but cannot be created</source>
       <translation>클라이언트가 요청한 {topic} 토픽을 생성할 수 없음</translation>
     </message>
     <message>
@@ -3257,7 +3257,7 @@
       <translation>에포크 {old_leader_epoch} → {new_leader_epoch}</translation>
     </message>
     <message>
-      <source>eligible to lead {old} → {new}</source>
+      <source>eligible leader replicas {old} → {new}</source>
       <translation>리더 자격 {old} → {new}</translation>
     </message>
     <message>
@@ -3434,7 +3434,7 @@
       <translation>{name}이(가) znode를 먼저 생성함</translation>
     </message>
     <message>
-      <source>{name} lost the race for /controller</source>
+      <source>{name} lost the controller election</source>
       <translation>{name}: /controller 경쟁에서 짐</translation>
     </message>
     <message numerus="yes">

@@ -57,7 +57,7 @@
       <translation>다시 시작</translation>
     </message>
     <message>
-      <source>{reason} The cluster's nodes have also exited.</source>
+      <source>{reason} The cluster's nodes have also stopped.</source>
       <translation>{reason} 노드도 함께 종료되었습니다.</translation>
     </message>
   </context>
@@ -76,7 +76,7 @@
       <translation>읽는 중… {percent} %</translation>
     </message>
     <message>
-      <source>the view will jump to {time} when the recording has loaded</source>
+      <source>the view will jump to {time} after the recording has loaded</source>
       <translation>읽기가 끝나면 {time} 시점으로 이동</translation>
     </message>
     <message>

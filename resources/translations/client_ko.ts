@@ -189,7 +189,7 @@
       <translation>{address}의 인증서는 알 수 없는 CA에서 발급했습니다. ssl.truststore.location에 그 CA를 추가하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} is signed with SHA-1 or MD5, or has a short key. Unlike Java 17, KafkaLab needs SHA-256 and 2048 bits.</source>
+      <source>The certificate of {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a SHA-256 signature and a 2048-bit key.</source>
       <translation>{address}의 인증서가 SHA-1 또는 MD5로 서명되었거나 키가 짧습니다. Java 17과 달리 KafkaLab에는 SHA-256과 2048비트가 필요합니다.</translation>
     </message>
     <message>

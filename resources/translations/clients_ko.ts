@@ -43,7 +43,7 @@
       <translation>클러스터가 실행되면 여기에 주소가 표시됩니다.</translation>
     </message>
     <message>
-      <source>{name}, {words}: copy</source>
+      <source>Copy {name}: {words}</source>
       <translation>{name}, {words}: 복사</translation>
     </message>
     <message>
@@ -559,7 +559,7 @@
       <translation>프로듀서 ID</translation>
     </message>
     <message>
-      <source>none: not idempotent</source>
+      <source>none (not idempotent)</source>
       <translation>없음: 멱등성 미사용</translation>
     </message>
     <message>

@@ -16,15 +16,15 @@
       <translation>외부 클러스터에서는 클라이언트 목록을 볼 수 없습니다. 컨슈머 그룹의 멤버는 그룹 탭에서 확인하세요.</translation>
     </message>
     <message>
-      <source>Requests cannot be captured on attached clusters. Connect your client to a cluster that KafkaLab runs.</source>
+      <source>Requests cannot be captured on attached clusters. Connect your client to a cluster managed by KafkaLab.</source>
       <translation>외부 클러스터에서는 요청을 캡처할 수 없습니다. KafkaLab이 실행하는 클러스터에 클라이언트를 연결하세요.</translation>
     </message>
     <message>
-      <source>Demo traffic is only available on clusters that KafkaLab runs.</source>
+      <source>Demo traffic is only available on clusters managed by KafkaLab.</source>
       <translation>데모 트래픽은 KafkaLab이 실행하는 클러스터에서만 실행됩니다.</translation>
     </message>
     <message>
-      <source>Clients use the address in the top bar. Other listeners of this cluster are unknown.</source>
+      <source>Clients connect to the address in the top bar. KafkaLab cannot detect the cluster's other listeners.</source>
       <translation>클라이언트는 상단 표시줄의 주소를 사용합니다. 이 클러스터의 다른 리스너는 알 수 없습니다.</translation>
     </message>
     <message>
@@ -338,7 +338,7 @@
       <translation>기본 클러스터는 목록에 남으며 다음에는 빈 상태로 시작합니다.</translation>
     </message>
     <message>
-      <source>Files in the directory that the cluster did not create are kept.</source>
+      <source>Only files created by the cluster are deleted. Other files in the directory are kept.</source>
       <translation>디렉터리 안에서 클러스터가 기록하지 않은 파일은 유지됩니다.</translation>
     </message>
     <message>

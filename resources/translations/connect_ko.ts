@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/connect/masking.py</name>
     <message>
-      <source>Cannot match the placeholder {mask} to a saved password. Enter the password again.</source>
+      <source>No saved password was found for the masked value {mask}. Enter the password again.</source>
       <translation>{mask}이(가) 어느 비밀번호를 뜻하는지 알 수 없습니다. 비밀번호를 다시 입력하세요.</translation>
     </message>
   </context>
@@ -142,7 +142,7 @@
       <translation>{name}이(가) 소스를 처음부터 다시 읽습니다. 토픽에 모든 레코드가 두 번 들어갈 수 있습니다.</translation>
     </message>
     <message>
-      <source>The connector stops during the reset, then returns to its previous state.</source>
+      <source>The connector stops during the reset and then returns to its previous state.</source>
       <translation>커넥터는 재설정하는 동안 중지되었다가 이전 상태로 돌아갑니다.</translation>
     </message>
     <message>
@@ -226,7 +226,7 @@
       <translation>사용한 토픽</translation>
     </message>
     <message>
-      <source>Kafka Connect copies records between topics and files, databases and other systems. Its workers appear here.</source>
+      <source>Kafka Connect copies data between Kafka topics and external systems, such as files and databases. Connect workers appear here.</source>
       <translation>Kafka Connect는 토픽과 파일, 데이터베이스 등 다른 시스템 사이에서 레코드를 복사합니다. 워커가 여기에 나타납니다.</translation>
     </message>
     <message>
@@ -431,7 +431,7 @@
       <translation>세부 정보</translation>
     </message>
     <message>
-      <source>Changes from Connect's internal topics appear here once a connector exists and KafkaLab has found the topics.</source>
+      <source>Changes recorded in Connect's internal topics appear here after a connector is created and KafkaLab detects those topics.</source>
       <translation>커넥터가 있고 내부 토픽을 찾으면 워커가 내부 토픽에 쓰는 내용이 여기에 나타납니다.</translation>
     </message>
     <message>
@@ -541,7 +541,7 @@
       <translation>지금은 커넥터를 읽을 수 없습니다.</translation>
     </message>
     <message>
-      <source>KafkaLab needs your permission to contact this worker. Until then, connectors are read-only, and passwords are masked based on config names only.</source>
+      <source>KafkaLab needs your permission to contact this worker. Until you grant it, connectors are read-only, and passwords are detected and masked by config name only.</source>
       <translation>이 주소에 연결하려면 허용이 필요합니다. 그전에는 커넥터가 읽기 전용이며, 비밀번호는 설정 이름으로만 판별합니다.</translation>
     </message>
     <message>

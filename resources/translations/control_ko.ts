@@ -19,7 +19,7 @@
   <context>
     <name>kafkalab/control/discovery.py</name>
     <message>
-      <source>The cluster {name} runs KafkaLab {theirs}, which KafkaLab {ours} cannot control. Use the same version for both.</source>
+      <source>The cluster {name} runs KafkaLab {theirs} and cannot be controlled from KafkaLab {ours}. Use the same version for both.</source>
       <translation>클러스터 {name}의 버전은 KafkaLab {theirs}이므로 KafkaLab {ours}에서 제어할 수 없습니다. 양쪽에서 같은 버전을 사용하세요.</translation>
     </message>
   </context>
@@ -38,7 +38,7 @@
       <translation>클러스터 {name}이(가) 종료되었습니다. 되감기로 지난 상황을 계속 볼 수 있습니다.</translation>
     </message>
     <message>
-      <source>The cluster {name} sent data that this app cannot use: {reason}</source>
+      <source>The cluster {name} sent data that this app cannot process: {reason}</source>
       <translation>클러스터 {name}이(가) 이 앱에서 사용할 수 없는 데이터를 보냈습니다: {reason}</translation>
     </message>
     <message>
@@ -79,7 +79,7 @@
       <translation>제어 API가 {host}의 포트 {port}에서 수신 대기할 수 없습니다: {error}. --control-port 또는 --control-host를 변경하세요.</translation>
     </message>
     <message>
-      <source>A reset deletes all records, so it needs a temporary cluster. Run kafkalab serve or exec without --data-dir.</source>
+      <source>Only temporary clusters can be reset, because a reset deletes all records. Run kafkalab serve or exec without --data-dir.</source>
       <translation>초기화는 모든 레코드를 삭제하므로 임시 클러스터에서만 가능합니다. --data-dir 없이 kafkalab serve 또는 exec를 실행하세요.</translation>
     </message>
     <message>

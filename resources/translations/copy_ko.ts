@@ -4,11 +4,11 @@
   <context>
     <name>kafkalab/copy/batches.py</name>
     <message>
-      <source>The leader does not yet know the outcome of the transaction at offset {offset}.</source>
+      <source>The partition leader cannot tell yet whether the transaction at offset {offset} was committed or aborted.</source>
       <translation>리더가 오프셋 {offset}의 트랜잭션 결과를 아직 알지 못합니다.</translation>
     </message>
     <message>
-      <source>The log has lost records and now ends before offset {offset}.</source>
+      <source>The log was truncated and now ends before offset {offset}.</source>
       <translation>로그의 레코드가 유실되어 더 이상 오프셋 {offset}에 이르지 않습니다.</translation>
     </message>
   </context>
@@ -33,11 +33,11 @@
   <context>
     <name>kafkalab/copy/differences.py</name>
     <message>
-      <source>{partition}: the target has deleted records that the source still has ({count:,}). Check the target's retention, delete the target topic and copy again.</source>
+      <source>{partition}: records that still exist on the source have been deleted from the target ({count:,}). Check the target's retention settings, delete the target topic and copy again.</source>
       <translation>{partition}: 원본에 남아 있는 레코드 {count:,}개가 대상에서 삭제되었습니다. 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: the target still has records that the source has deleted ({count:,}).</source>
+      <source>{partition}: records that have been deleted from the source still exist on the target ({count:,}).</source>
       <translation>{partition}: 원본에서 삭제된 레코드 {count:,}개가 대상에 남아 있습니다.</translation>
     </message>
     <message>
@@ -53,11 +53,11 @@
       <translation>{partition}: 원본에 새 레코드가 있습니다(최대 {count:,}개). 추가하려면 복사를 다시 실행하세요.</translation>
     </message>
     <message>
-      <source>{partition}: the target still has keys that the source has deleted ({count:,}, for example {key}). To remove them, write tombstones to the target, or delete the target topic and copy again.</source>
+      <source>{partition}: keys that have been deleted from the source still exist on the target ({count:,}, for example {key}). To remove them, write tombstones to the target, or delete the target topic and copy again.</source>
       <translation>{partition}: 원본에서 삭제된 키 {count:,}개가 대상에 남아 있습니다(예: {key}). 제거하려면 대상에 툼스톤을 쓰거나, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: the target has deleted keys that the source still has ({count:,}, for example {key}). Check the target's retention, delete the target topic and copy again.</source>
+      <source>{partition}: keys that still exist on the source have been deleted from the target ({count:,}, for example {key}). Check the target's retention settings, delete the target topic and copy again.</source>
       <translation>{partition}: 원본에 남아 있는 키 {count:,}개가 대상에서 삭제되었습니다(예: {key}). 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
   </context>
@@ -80,7 +80,7 @@
       <translation>대기 중: {reason}</translation>
     </message>
     <message>
-      <source>{topic}: create; partitions: {partitions}; replicas: {replicas}</source>
+      <source>{topic}: create the topic (partitions: {partitions}, replicas: {replicas})</source>
       <translation>{topic}: 생성; 파티션 {partitions}개; 복제본 {replicas}개</translation>
     </message>
     <message>
@@ -100,7 +100,7 @@
       <translation>레코드 최대 {count:,}개</translation>
     </message>
     <message>
-      <source>Group {group}: translate its offsets; partitions: {count}</source>
+      <source>Group {group}: translate committed offsets (partitions: {count})</source>
       <translation>그룹 {group}: 오프셋 변환; 파티션 {count}개</translation>
     </message>
     <message>
@@ -143,7 +143,7 @@
       <translation>비밀번호, SCRAM 자격 증명, 토큰은 클러스터에서 읽을 수 없으므로 복사되지 않습니다.</translation>
     </message>
     <message>
-      <source>No source topic matches {name}. Internal topics and topics that this user cannot describe are excluded.</source>
+      <source>No source topic matches {name}. Internal topics and topics that this user is not authorized to describe are excluded.</source>
       <translation>{name}에 해당하는 원본 토픽이 없습니다. 내부 토픽과 이 사용자가 조회할 수 없는 토픽은 제외됩니다.</translation>
     </message>
     <message>
@@ -175,23 +175,23 @@
       <translation>{topic} 토픽이 대상에 이미 있습니다. 제외하거나 --into-existing으로 기존 토픽에 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: the copy ends at offset {offset}, where an open transaction starts.</source>
+      <source>{partition}: copying stops at offset {offset} because an open transaction starts there.</source>
       <translation>{partition}: 열린 트랜잭션이 시작되는 오프셋 {offset}에서 복사가 끝납니다.</translation>
     </message>
     <message>
-      <source>{partition}: the earlier copy started at offset {offset}. Older records cannot be added.</source>
+      <source>{partition}: records before offset {offset} cannot be added, because an earlier run started copying at that offset.</source>
       <translation>{partition}: 이전 복사가 오프셋 {offset}에서 시작했습니다. 더 오래된 레코드는 추가할 수 없습니다.</translation>
     </message>
     <message>
-      <source>{partition}: the source has lost records. It now ends at offset {end}, but an earlier run copied it up to {offset}. Exclude the topic, or delete it on the target.</source>
+      <source>{partition}: the source has lost records. Its log now ends at offset {end}, but an earlier run copied up to offset {offset}. Exclude the topic, or delete it on the target.</source>
       <translation>{partition}: 원본은 오프셋 {end}에서 끝나지만 {offset}까지 복사되었으므로 원본의 레코드가 유실되었습니다. 이 토픽을 제외하거나 대상에서 삭제하세요.</translation>
     </message>
     <message>
-      <source>No source group matches {name}, or this user cannot describe it.</source>
+      <source>No source group matches {name}, or this user is not authorized to describe the group.</source>
       <translation>{name}에 해당하는 원본 그룹이 없거나 이 사용자가 조회할 수 없습니다.</translation>
     </message>
     <message>
-      <source>{group} is a share group, whose state is not copied.</source>
+      <source>{group} is a share group. Share group state is not copied.</source>
       <translation>{group} 그룹은 공유 그룹이므로 상태가 복사되지 않습니다.</translation>
     </message>
     <message>
@@ -210,7 +210,7 @@
       <translation>대상 레지스트리가 스키마 ID 유지에 필요한 IMPORT 모드를 지원하지 않습니다.</translation>
     </message>
     <message>
-      <source>The registry did not keep the schema ID {id} for {subject}.</source>
+      <source>The registry did not preserve the schema ID {id} for {subject}.</source>
       <translation>레지스트리가 {subject}의 스키마 ID({id})를 유지하지 않았습니다.</translation>
     </message>
     <message>
@@ -265,11 +265,11 @@
       <translation>생성한 ACL {count}개</translation>
     </message>
     <message>
-      <source>The copy is not complete because the target topic rejects some records. Change its configs with kafka-configs.sh and copy again, or delete it and copy again with --config, which applies only to new topics.</source>
+      <source>The copy is incomplete because the target topic rejected some records. Change the topic's configs with kafka-configs.sh and copy again. Alternatively, delete the topic and copy again with --config, which applies only to new topics.</source>
       <translation>대상 토픽이 일부 레코드를 거부하여 복사가 완료되지 않았습니다. kafka-configs.sh로 토픽 설정을 바꾸고 다시 복사하거나, 토픽을 삭제하고 --config를 지정해 다시 복사하세요. 이 옵션은 새 토픽에만 적용됩니다.</translation>
     </message>
     <message>
-      <source>The copy is not complete. Run it again to resume without gaps or duplicates.</source>
+      <source>The copy is incomplete. Run it again to resume without gaps or duplicates.</source>
       <translation>복사가 끝나지 않았습니다. 다시 실행하면 누락이나 중복 없이 재개합니다.</translation>
     </message>
     <message>
@@ -344,7 +344,7 @@
       <translation>일부 레코드가 스키마 GUID({guid})를 사용하지만 대상 레지스트리는 그 스키마에 다른 GUID를 할당했습니다.</translation>
     </message>
     <message>
-      <source>Records in {topics} appear to use schemas, which are copied only if both registries are known. Set {flags}.</source>
+      <source>Records in {topics} appear to use schemas. To copy the schemas, KafkaLab needs the URLs of both registries. Set {flags}.</source>
       <translation>{topics}의 레코드가 스키마를 사용하는 것으로 보입니다. 스키마를 복사하려면 양쪽 레지스트리가 필요합니다. {flags} 옵션을 지정하세요.</translation>
     </message>
     <message>
@@ -352,7 +352,7 @@
       <translation>{subject}: 일부 레코드가 원본 레지스트리에 없는 스키마 ID를 사용하는 것으로 보입니다(예: {id}).</translation>
     </message>
     <message>
-      <source>{subject}: the search for schemas stopped after {count} IDs that the source registry does not have.</source>
+      <source>{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.</source>
       <translation>{subject}: 원본 레지스트리에 없는 ID가 {count}개 발견되어 스키마 검색을 중단했습니다.</translation>
     </message>
     <message>
@@ -360,7 +360,7 @@
       <translation>레코드에 필요한 {subject}의 {version}번 버전이 원본 레지스트리에 없습니다.</translation>
     </message>
     <message>
-      <source>The schemas have circular references, or there are more than {count:,}.</source>
+      <source>The schemas cannot be copied because they have circular references or exceed the limit of {count:,} schemas.</source>
       <translation>스키마에 순환 참조가 있거나 스키마가 {count:,}개를 넘습니다.</translation>
     </message>
     <message>
@@ -392,7 +392,7 @@
   <context>
     <name>kafkalab/copy/topic_configs.py</name>
     <message>
-      <source>The target rejects {topic} ({error}). Adjust it with --config, --drop-config or --replication-factor.</source>
+      <source>The target rejected topic {topic} ({error}). Adjust the topic's settings with --config, --drop-config or --replication-factor.</source>
       <translation>대상이 {topic} 토픽을 거부합니다({error}). --config, --drop-config 또는 --replication-factor로 조정하세요.</translation>
     </message>
     <message>
@@ -408,7 +408,7 @@
       <translation>{topic}: 대상의 브로커가 부족하여 복제 계수를 {old}에서 {new}(으)로 낮춥니다.</translation>
     </message>
     <message>
-      <source>{topic}: the replication factor is raised from {old} to {new} to meet the target's defaults.</source>
+      <source>{topic}: the replication factor is raised from {old} to {new} to match the target's defaults.</source>
       <translation>{topic}: 대상의 기본값에 맞춰 복제 계수를 {old}에서 {new}(으)로 높입니다.</translation>
     </message>
     <message>
@@ -416,7 +416,7 @@
       <translation>{topic}: {key}={value} 설정은 대상에 적용되지 않아 제외합니다.</translation>
     </message>
     <message>
-      <source>{topic}: {key}={value} is less durable than the target's default and is skipped. Use --config to set it.</source>
+      <source>{topic}: {key}={value} is skipped because it gives weaker durability than the target's default. To set it anyway, use --config.</source>
       <translation>{topic}: {key}={value} 설정은 대상의 기본값보다 내구성이 낮아 제외합니다. 적용하려면 --config를 사용하세요.</translation>
     </message>
     <message>
@@ -443,7 +443,7 @@
   <context>
     <name>kafkalab/copy/transfer.py</name>
     <message>
-      <source>The target log does not match the saved progress. Either another copy operation is writing to it, or it has lost records.</source>
+      <source>The target log does not match the saved progress. Either another copy operation is writing to the log, or the log has lost records.</source>
       <translation>로그가 저장된 진행 상황과 맞지 않습니다. 다른 복사가 쓰고 있거나 레코드가 유실되었습니다.</translation>
     </message>
   </context>

@@ -31,7 +31,7 @@
   <context>
     <name>kafkalab/engine/broker/apis/alter_partition_reassignments.py</name>
     <message>
-      <source>its replicas were reassigned</source>
+      <source>the partition's replicas were reassigned</source>
       <translation>복제본 재할당됨</translation>
     </message>
   </context>
@@ -293,7 +293,7 @@
       <translation>Streams 그룹의 최소 하트비트 간격입니다.</translation>
     </message>
     <message>
-      <source>How long an empty streams group waits for more members before its first rebalance.</source>
+      <source>How long an empty streams group waits for more members to join before its first rebalance.</source>
       <translation>비어 있던 Streams 그룹이 첫 리밸런스 전에 다른 멤버를 기다리는 시간입니다.</translation>
     </message>
     <message>
@@ -404,7 +404,7 @@
       <translation>레코드가 이 개수만큼 쌓이면 로그를 디스크에 플러시합니다. 기본적으로 내구성은 복제로 확보합니다.</translation>
     </message>
     <message>
-      <source>Flush the log to disk at least this often. By default the operating system decides.</source>
+      <source>The maximum time between flushes of the log to disk. By default, flushing is left to the operating system.</source>
       <translation>로그를 디스크에 플러시하는 최대 간격입니다. 기본적으로 운영 체제가 결정합니다.</translation>
     </message>
     <message>
@@ -468,7 +468,7 @@
       <translation>세그먼트를 생성할 때 전체 크기를 디스크에 미리 할당합니다.</translation>
     </message>
     <message>
-      <source>The number of bytes that must be written after a segment before it is copied to remote storage.</source>
+      <source>A segment is copied to remote storage once this many bytes of newer data have been written to the log.</source>
       <translation>계층 스토리지: 세그먼트 뒤에 이 바이트 수만큼 기록되면 세그먼트를 복사합니다.</translation>
     </message>
     <message>
@@ -711,7 +711,7 @@
       <translation>정적 멤버 {member} 복귀</translation>
     </message>
     <message>
-      <source>it did not rejoin before the rebalance timeout</source>
+      <source>the member did not rejoin before the rebalance timeout</source>
       <translation>리밸런스 제한 시간 안에 다시 참여하지 않음</translation>
     </message>
     <message>
@@ -723,7 +723,7 @@
       <translation>{members}: 제때 참여하지 않음</translation>
     </message>
     <message>
-      <source>every member joined</source>
+      <source>all members joined</source>
       <translation>모든 멤버 참여</translation>
     </message>
     <message>
@@ -758,11 +758,11 @@
   <context>
     <name>kafkalab/engine/coordinator/group/shard.py</name>
     <message>
-      <source>its offsets expired</source>
+      <source>the group's offsets expired</source>
       <translation>오프셋 만료됨</translation>
     </message>
     <message>
-      <source>it has neither members nor committed offsets</source>
+      <source>the group has no members and no committed offsets</source>
       <translation>멤버도 커밋된 오프셋도 없음</translation>
     </message>
   </context>
@@ -803,7 +803,7 @@
       <translation>응답 유실</translation>
     </message>
     <message>
-      <source>A batch is written, and its response is lost. Without idempotence, the retry writes it twice.</source>
+      <source>A batch is written, but the response is lost. Without idempotence, the retry creates duplicates.</source>
       <translation>배치는 기록되고 응답은 유실됩니다. 멱등성이 없으면 재시도로 중복 기록됩니다.</translation>
     </message>
     <message>
@@ -1032,7 +1032,7 @@
       <translation>컨트롤러 {node_id}이(가) 선출을 시작함</translation>
     </message>
     <message>
-      <source>it voted for controller {node_id}</source>
+      <source>this node voted for controller {node_id}</source>
       <translation>컨트롤러 {node_id}에 투표함</translation>
     </message>
     <message>
@@ -1055,7 +1055,7 @@
       <translation>알려진 리더 없음</translation>
     </message>
     <message>
-      <source>it resigned in the previous epoch</source>
+      <source>this node resigned in the previous epoch</source>
       <translation>이전 에포크에서 사임함</translation>
     </message>
     <message>
@@ -1067,19 +1067,19 @@
       <translation>리더 응답 없음</translation>
     </message>
     <message>
-      <source>controllers {ids} voted for it</source>
+      <source>controllers {ids} voted for this node</source>
       <translation>컨트롤러 {ids} 찬성</translation>
     </message>
     <message>
-      <source>it did not win a majority of votes</source>
+      <source>this node did not win a majority of votes</source>
       <translation>과반 득표 실패</translation>
     </message>
     <message>
-      <source>it did not win a majority of pre-votes</source>
+      <source>this node did not win a majority of pre-votes</source>
       <translation>사전 투표에서 과반 득표 실패</translation>
     </message>
     <message>
-      <source>it did not win a majority of pre-votes in time</source>
+      <source>this node did not win a majority of pre-votes in time</source>
       <translation>사전 투표에서 시간 안에 과반 득표 실패</translation>
     </message>
     <message>
@@ -1091,11 +1091,11 @@
       <translation>컨트롤러 {node_id}의 투표 응답으로 확인</translation>
     </message>
     <message>
-      <source>it received pre-votes from controllers {ids}</source>
+      <source>this node received pre-votes from controllers {ids}</source>
       <translation>사전 투표에서 컨트롤러 {ids} 찬성</translation>
     </message>
     <message>
-      <source>its pre-vote was rejected</source>
+      <source>this node's pre-vote request was rejected</source>
       <translation>사전 투표 거부됨</translation>
     </message>
     <message>
@@ -1110,7 +1110,7 @@
       <translation>페치 응답으로 확인</translation>
     </message>
     <message>
-      <source>controller {leader_id}, the leader of epoch {epoch}, requests a truncation of the metadata log to offset {offset}, which is below the high watermark {high_watermark}</source>
+      <source>controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is below the high watermark {high_watermark}</source>
       <translation>에포크 {epoch}의 리더인 컨트롤러 {leader_id}이(가) 메타데이터 로그를 하이 워터마크 {high_watermark}보다 낮은 오프셋 {offset}까지 잘라내라고 요청합니다</translation>
     </message>
   </context>
@@ -1135,11 +1135,11 @@
   <context>
     <name>kafkalab/engine/raft/node.py</name>
     <message>
-      <source>it is the only voter</source>
+      <source>this node is the only voter</source>
       <translation>유일한 투표자</translation>
     </message>
     <message>
-      <source>it is shutting down</source>
+      <source>this node is shutting down</source>
       <translation>종료 중</translation>
     </message>
   </context>
@@ -1153,7 +1153,7 @@
   <context>
     <name>kafkalab/engine/raft/snapshot_fetcher.py</name>
     <message>
-      <source>{path} cannot replace the metadata log: {reason}</source>
+      <source>the metadata log could not be replaced with the snapshot {path}: {reason}</source>
       <translation>{path} 파일로 메타데이터 로그를 대체할 수 없습니다: {reason}</translation>
     </message>
     <message>
@@ -1164,7 +1164,7 @@
   <context>
     <name>kafkalab/engine/raft/voter_changes.py</name>
     <message>
-      <source>it was removed from the voter set</source>
+      <source>this node was removed from the voter set</source>
       <translation>투표자에서 제거됨</translation>
     </message>
   </context>
@@ -1237,7 +1237,7 @@
   <context>
     <name>kafkalab/engine/server/zookeeper/migration.py</name>
     <message>
-      <source>a log directory failed, and brokers cannot report this to the controllers during a migration</source>
+      <source>a log directory failed, and brokers cannot report such failures to the controllers during a migration</source>
       <translation>로그 디렉터리에 장애가 났으며, 마이그레이션 중인 브로커는 이를 컨트롤러에 알릴 수 없음</translation>
     </message>
   </context>
@@ -1502,7 +1502,7 @@
   <context>
     <name>kafkalab/engine/zookeeper/broker/liveness.py</name>
     <message>
-      <source>its ZooKeeper session has ended</source>
+      <source>the broker's ZooKeeper session has ended</source>
       <translation>주키퍼 세션이 끝남</translation>
     </message>
     <message>
@@ -1529,7 +1529,7 @@
   <context>
     <name>kafkalab/engine/zookeeper/broker/outside_changes.py</name>
     <message>
-      <source>its replicas were reassigned</source>
+      <source>the partition's replicas were reassigned</source>
       <translation>복제본 재할당됨</translation>
     </message>
     <message>
@@ -1540,7 +1540,7 @@
   <context>
     <name>kafkalab/engine/zookeeper/broker/registration.py</name>
     <message>
-      <source>Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect.</source>
+      <source>Timed out waiting for a connection to ZooKeeper at {address}. Start ZooKeeper, or check zookeeper.connect.</source>
       <translation>{address}의 주키퍼 연결을 기다리다 시간이 초과되었습니다. 주키퍼를 시작하거나 zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
@@ -1575,7 +1575,7 @@
       <translation>서버 {leader}은(는) 리더가 아님</translation>
     </message>
     <message>
-      <source>its transaction history does not match the history of leader {leader}</source>
+      <source>this server's transaction history does not match the history of leader {leader}</source>
       <translation>트랜잭션 이력이 리더 {leader}의 이력과 맞지 않음</translation>
     </message>
     <message>
@@ -1594,7 +1594,7 @@
       <translation>syncLimit 안에 과반수가 응답하지 않음</translation>
     </message>
     <message>
-      <source>it is no longer connected to a majority of servers</source>
+      <source>this server is no longer connected to a majority of servers</source>
       <translation>과반수와의 연결이 닫힘</translation>
     </message>
     <message>
@@ -1610,7 +1610,7 @@
       <translation>서버 {server}의 트랜잭션 이력이 더 최신임</translation>
     </message>
     <message>
-      <source>it ran out of zxids for the current epoch</source>
+      <source>the leader ran out of zxids for the current epoch</source>
       <translation>현재 에포크의 zxid를 모두 사용함</translation>
     </message>
   </context>

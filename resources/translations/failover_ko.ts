@@ -106,7 +106,7 @@
       <translation>장애 조치</translation>
     </message>
     <message>
-      <source>Partition leaders and periods without a leader appear here once a topic exists.</source>
+      <source>Once a topic exists, this view shows each partition's leaders over time and any periods without a leader.</source>
       <translation>토픽이 생기면 리더와 리더 공백이 여기에 표시됩니다.</translation>
     </message>
     <message>
@@ -146,7 +146,7 @@
       <translation>확대</translation>
     </message>
     <message>
-      <source>longest leaderless gap {span}</source>
+      <source>longest time without a leader {span}</source>
       <translation>최장 리더 공백 {span}</translation>
     </message>
     <message>
@@ -158,7 +158,7 @@
       <translation>최장 복제 정체 {span}</translation>
     </message>
     <message>
-      <source>no leaderless gap</source>
+      <source>no leaderless periods</source>
       <translation>리더 공백 없음</translation>
     </message>
     <message>
@@ -196,7 +196,7 @@
       <translation>{tp}: 복제 정체</translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions led by broker {id} with no leader change</source>
+      <source>{n} partitions led by broker {id} the whole time</source>
       <translation>
         <numerusform>브로커 {id}이(가) 계속 리더였던 파티션 {n}개</numerusform>
       </translation>
@@ -216,7 +216,7 @@
       <translation>{what}: 리더 없음</translation>
     </message>
     <message>
-      <source>{what}: {leader} leads</source>
+      <source>{what}: the leader is {leader}</source>
       <translation>{what}: 리더는 {leader}</translation>
     </message>
     <message>
@@ -282,7 +282,7 @@
       <translation>ISR에 있지만 페치하지 않음: 브로커 {ids}</translation>
     </message>
     <message>
-      <source>its followers did not keep up</source>
+      <source>the followers could not keep up</source>
       <translation>팔로워가 따라가지 못함</translation>
     </message>
     <message>
@@ -315,7 +315,7 @@
   <context>
     <name>kafkalab/ui/features/failover/step_boxes.py</name>
     <message>
-      <source>When the controller changes, the steps of its failover appear here.</source>
+      <source>The failover steps appear here when the controller changes.</source>
       <translation>컨트롤러가 바뀌면 장애 조치의 단계가 여기에 표시됩니다.</translation>
     </message>
     <message>

@@ -65,7 +65,7 @@
       <translation>속도 제한</translation>
     </message>
     <message>
-      <source>Connections stay open, but all packets are dropped, including those that close a connection. Both sides eventually time out.</source>
+      <source>Connections stay open, but all packets are dropped, including TCP FIN and RST packets. Both sides eventually time out.</source>
       <translation>연결은 유지되지만 연결 종료를 포함해 아무것도 전달되지 않습니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
     </message>
     <message>
@@ -193,7 +193,7 @@
       <translation>0이 아닌 수를 입력하세요.</translation>
     </message>
     <message>
-      <source>A log directory goes offline when a write to it fails. The node stops when all its log directories are offline. After healing the disk, restart the node to use the directory again.</source>
+      <source>A log directory goes offline when a write to it fails. The node stops when all its log directories are offline. After clearing the disk fault, restart the node to bring the directory back online.</source>
       <translation>쓰기에 실패한 로그 디렉터리는 오프라인이 됩니다. 남은 디렉터리가 없으면 노드가 중지됩니다. 다시 사용하려면 디스크를 복구한 뒤 노드를 재시작하세요.</translation>
     </message>
     <message>

@@ -59,7 +59,7 @@
       <translation>모든 멤버</translation>
     </message>
     <message>
-      <source>This unassigns {partitions}.</source>
+      <source>The following partitions will be revoked: {partitions}.</source>
       <translation>{partitions} 파티션의 할당이 해제됩니다.</translation>
     </message>
     <message>
@@ -199,11 +199,11 @@
       <translation>원인 보기</translation>
     </message>
     <message>
-      <source>{group} has no coordinator: it cannot commit or rebalance.</source>
+      <source>{group} has no coordinator, so it cannot commit offsets or rebalance.</source>
       <translation>{group} 그룹에 코디네이터가 없어 커밋과 리밸런스를 할 수 없습니다.</translation>
     </message>
     <message>
-      <source>{group} cannot read {partitions}: there is no leader.</source>
+      <source>{group} cannot read {partitions} because no leader is available.</source>
       <translation>{group} 그룹이 {partitions} 파티션을 읽을 수 없습니다. 리더가 없습니다.</translation>
     </message>
     <message>
@@ -237,7 +237,7 @@
       </translation>
     </message>
     <message>
-      <source>Records in {partitions} are not counted because there is no committed offset. auto.offset.reset determines where consumers start.</source>
+      <source>The lag does not include {partitions}, for which no offset has been committed. auto.offset.reset determines where consumers start reading.</source>
       <translation>커밋된 오프셋이 없어 {partitions}의 레코드는 세지 않았습니다. 이 파티션은 auto.offset.reset을 따릅니다.</translation>
     </message>
     <message>
@@ -328,7 +328,7 @@
       </translation>
     </message>
     <message>
-      <source>Since the current leaders started serving this group: {counts}</source>
+      <source>Totals since the current partition leaders started serving this group: {counts}</source>
       <translation>리더가 이 그룹을 맡은 뒤로: {counts}</translation>
     </message>
   </context>
@@ -497,7 +497,7 @@
       <translation>랙</translation>
     </message>
     <message>
-      <source>While you preview a reset, this column shows the resulting lag</source>
+      <source>Shows the resulting lag when you preview an offset reset</source>
       <translation>미리 보기에서는 재설정 후의 값</translation>
     </message>
     <message>
@@ -690,7 +690,7 @@
       <translation>진행 중</translation>
     </message>
     <message>
-      <source>end not observed</source>
+      <source>end time unknown</source>
       <translation>종료가 관찰되지 않음</translation>
     </message>
   </context>
@@ -776,7 +776,7 @@
       <translation>랙</translation>
     </message>
     <message>
-      <source>Records between the committed offsets and the high watermarks</source>
+      <source>Number of records between the committed offsets and the high watermarks</source>
       <translation>커밋된 오프셋부터 하이 워터마크까지의 레코드</translation>
     </message>
     <message>

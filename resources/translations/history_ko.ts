@@ -16,7 +16,7 @@
       <translation>이전 단계</translation>
     </message>
     <message>
-      <source>This is the first step.</source>
+      <source>You are already at the first step of the scenario.</source>
       <translation>첫 번째 단계입니다.</translation>
     </message>
     <message>
@@ -36,7 +36,7 @@
       <translation>다음 단계</translation>
     </message>
     <message>
-      <source>The scenario has ended.</source>
+      <source>You are already at the last step of the scenario.</source>
       <translation>시나리오가 끝났습니다.</translation>
     </message>
     <message>
@@ -60,7 +60,7 @@
       <translation>결과</translation>
     </message>
     <message>
-      <source>The guarantee held.</source>
+      <source>The guarantee was upheld.</source>
       <translation>보장이 지켜졌습니다.</translation>
     </message>
     <message>

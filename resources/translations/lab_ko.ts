@@ -384,7 +384,7 @@
       <translation>강제 종료</translation>
     </message>
     <message>
-      <source>Kills the node as SIGKILL would: nothing is flushed and connections are reset. Use Restart to bring it back.</source>
+      <source>Kills the node abruptly, like SIGKILL: nothing is flushed and connections are reset. Use Restart to start the node again.</source>
       <translation>SIGKILL처럼 종료합니다. 아무것도 플러시하지 않고 소켓은 리셋됩니다. 재시작하면 복귀합니다.</translation>
     </message>
     <message>
@@ -420,7 +420,7 @@
       <translation>일시 정지</translation>
     </message>
     <message>
-      <source>Stops the node from responding. Its connections stay open.</source>
+      <source>Freezes the node so that it stops responding. Its connections stay open.</source>
       <translation>노드의 응답을 멈춥니다. 연결은 유지됩니다.</translation>
     </message>
     <message>
@@ -436,7 +436,7 @@
       <translation>일시 정지된 노드가 다시 응답합니다.</translation>
     </message>
     <message>
-      <source>The torn tail must be 0 bytes or more, not {size}.</source>
+      <source>torn_tail must be 0 or more bytes, not {size}.</source>
       <translation>부분 쓰기 크기는 0바이트 이상이어야 합니다. 입력한 값은 {size}입니다.</translation>
     </message>
     <message>
@@ -488,8 +488,8 @@
       <translation>디스크가 가득 찬 상황을 재현해 쓰기가 실패하게 합니다.</translation>
     </message>
     <message>
-      <source>To fill a disk, use fill_disk.</source>
-      <translation>디스크를 채우려면 fill_disk를 사용하세요.</translation>
+      <source>This command cannot simulate a full disk. Use fill_disk instead.</source>
+      <translation>이 명령으로는 디스크가 가득 찬 상태를 만들 수 없습니다. 대신 fill_disk를 사용하세요.</translation>
     </message>
     <message>
       <source>Inject disk fault</source>
@@ -516,7 +516,7 @@
       <translation>격리</translation>
     </message>
     <message>
-      <source>Blocks traffic in both directions. Each side only detects this through timeouts.</source>
+      <source>Blocks traffic in both directions. Connections are not closed, so each side detects the fault only through timeouts.</source>
       <translation>양방향 모두 차단됩니다. 양쪽 모두 시간 초과로만 알 수 있습니다.</translation>
     </message>
     <message>
@@ -604,7 +604,7 @@
       <translation>기능 레벨을 새 클러스터의 레벨로 올립니다. 되돌릴 수 없습니다.</translation>
     </message>
     <message>
-      <source>KafkaLab is connected to this cluster as a client. It can only control nodes, network links and disks in clusters that it runs.</source>
+      <source>KafkaLab is connected to this cluster as a client. Nodes, network links and disks can only be controlled in clusters managed by KafkaLab.</source>
       <translation>KafkaLab은 이 클러스터의 클라이언트일 뿐입니다. 노드, 링크, 디스크는 자체 클러스터에서만 변경할 수 있습니다.</translation>
     </message>
     <message>
@@ -647,7 +647,7 @@
       <translation>Java 프로세스 강제 종료</translation>
     </message>
     <message>
-      <source>Kills the process as SIGKILL would. It does not commit offsets or leave its group.</source>
+      <source>Kills the process with the same effect as SIGKILL. The process does not commit offsets or leave its group.</source>
       <translation>SIGKILL처럼 프로세스를 끝냅니다. 아무것도 커밋하지 않고 그룹에도 알리지 않습니다.</translation>
     </message>
     <message>
@@ -695,7 +695,7 @@
       <translation>설정으로 커넥터 생성</translation>
     </message>
     <message>
-      <source>Submits a connector config to a Connect worker that KafkaLab runs.</source>
+      <source>Submits a connector config to a Connect worker managed by KafkaLab.</source>
       <translation>KafkaLab이 실행하는 Connect 워커에 커넥터 설정을 제출합니다.</translation>
     </message>
   </context>
@@ -974,7 +974,7 @@
       <translation>진행 중인 재할당을 취소합니다. 파티션은 원래 복제본을 유지합니다.</translation>
     </message>
     <message>
-      <source>seconds_ago must be a number of seconds, at most a million years.</source>
+      <source>seconds_ago must be a number of seconds and cannot exceed one million years.</source>
       <translation>seconds_ago는 초 단위의 숫자여야 하며, 최대 100만 년입니다.</translation>
     </message>
     <message>
@@ -1089,11 +1089,11 @@
       <translation>ZooKeeper 및 레지스트리 변수</translation>
     </message>
     <message>
-      <source>A Kafka broker replaces Redpanda in {service}. Only its addresses and node ID are used.</source>
+      <source>Service {service} runs as a Kafka broker instead of Redpanda. Only the service's addresses and node ID are used.</source>
       <translation>{service}의 Redpanda를 Kafka 브로커로 대체합니다. 주소와 노드 ID만 사용합니다.</translation>
     </message>
     <message>
-      <source>{path} is not applied. To apply it, pass its directory to --compose.</source>
+      <source>The file {path} was not applied. To apply it, pass the directory that contains it to --compose.</source>
       <translation>{path} 파일은 적용되지 않습니다. 적용하려면 --compose에 해당 디렉터리를 지정하세요.</translation>
     </message>
     <message>
@@ -1157,7 +1157,7 @@
       <translation>클러스터 ID</translation>
     </message>
     <message>
-      <source>The Kafka version in {image} is not available, so clients see Kafka {version}.</source>
+      <source>The Kafka version of image {image} is not supported, so the brokers emulate Kafka {version}.</source>
       <translation>{image} 이미지의 Kafka 버전은 사용할 수 없어 클라이언트에는 Kafka {version} 버전으로 보입니다.</translation>
     </message>
     <message>
@@ -1169,7 +1169,7 @@
       <translation>{service} 서비스의 명령은 실행하지 않습니다. 토픽을 생성하는 명령이라면 --topic으로 추가하세요.</translation>
     </message>
     <message>
-      <source>Its definition depends on a shell variable. Add it with --topic.</source>
+      <source>The topic definition depends on a shell variable. Create the topic with --topic instead.</source>
       <translation>셸 변수에 의존합니다. --topic으로 추가하세요.</translation>
     </message>
     <message>
@@ -1204,7 +1204,7 @@
       <translation>KafkaLab에서 효과가 없는 설정</translation>
     </message>
     <message>
-      <source>{key} keeps its default because KRaft mode only accepts values that are valid in Kafka 4. {reason}</source>
+      <source>{key} is left at its default because KRaft mode only accepts values that are valid in Kafka 4. {reason}</source>
       <translation>KRaft 모드에는 Kafka 4의 제한이 적용되므로 {key} 설정은 기본값을 유지합니다. {reason}</translation>
     </message>
     <message>
@@ -1212,7 +1212,7 @@
       <translation>알 수 없거나 더 이상 사용되지 않는 설정</translation>
     </message>
     <message>
-      <source>The brokers have different values for {key}. All of them use the first value.</source>
+      <source>The brokers define different values for {key}. The first value is used for all brokers.</source>
       <translation>브로커마다 {key} 값이 다릅니다. 모든 브로커가 첫 번째 값을 사용합니다.</translation>
     </message>
   </context>
@@ -1227,7 +1227,7 @@
       <translation>{port} 포트가 중복되어 {service} 서비스의 {listener} 리스너는 빈 포트를 사용합니다.</translation>
     </message>
     <message>
-      <source>Listener {listener} cannot be opened, because KafkaLab does not use the containers' files or hosts. Set {keys} and any passwords with --config.</source>
+      <source>Listener {listener} cannot be opened because it depends on files or hosts that are only available in the containers. Set {keys} and any passwords with --config.</source>
       <translation>KafkaLab은 컨테이너의 파일이나 호스트를 사용하지 않으므로 {listener} 리스너를 열 수 없습니다. {keys} 설정과 비밀번호를 --config로 지정하세요.</translation>
     </message>
     <message>
@@ -1372,7 +1372,7 @@
   <context>
     <name>kafkalab/lab/errors.py</name>
     <message>
-      <source>No free port range was found nearby.</source>
+      <source>No free port range was found near that port.</source>
       <translation>근처에서 연속된 빈 포트를 찾지 못했습니다.</translation>
     </message>
     <message>
@@ -1442,7 +1442,7 @@
       <translation>그룹이 존재하지 않습니다</translation>
     </message>
     <message>
-      <source>its state is {state} and its member count is {count}</source>
+      <source>the group is in state {state} (members: {count})</source>
       <translation>상태는 {state}이고 멤버 수는 {count}입니다</translation>
     </message>
     <message>
@@ -1450,7 +1450,7 @@
       <translation>토픽이 존재하지 않습니다</translation>
     </message>
     <message>
-      <source>it has no assignments or committed offsets</source>
+      <source>the group has no assignments or committed offsets</source>
       <translation>할당된 파티션이나 커밋된 오프셋이 없습니다</translation>
     </message>
     <message>
@@ -1458,7 +1458,7 @@
       <translation>{topic}-{partition}에 리더 없음</translation>
     </message>
     <message>
-      <source>its lag on {partition} is {lag}</source>
+      <source>the group has a lag of {lag} on {partition}</source>
       <translation>{partition}의 랙은 {lag}입니다</translation>
     </message>
   </context>
@@ -1513,7 +1513,7 @@
       <translation>주키퍼 노드 {node_id}이(가) 리더를 따르지 않음</translation>
     </message>
     <message>
-      <source>{left} of {count} {nodes} remaining ({reason})</source>
+      <source>only {left} of {count} {nodes} are still available ({reason})</source>
       <translation>{nodes} {count}개 중 {left}개만 남음({reason})</translation>
     </message>
     <message>
@@ -1549,7 +1549,7 @@
       <translation>브로커 {node_id}이(가) 실행 중이 아니며 아직 교체되지 않았습니다</translation>
     </message>
     <message>
-      <source>broker {node_id} was elected but has not taken over yet</source>
+      <source>broker {node_id} was elected but is not serving as the leader yet</source>
       <translation>브로커 {node_id}이(가) 선출되었지만 아직 리더 역할을 시작하지 않았습니다</translation>
     </message>
     <message>
@@ -1644,11 +1644,11 @@
       <translation>{folder} 디렉터리에 키를 쓸 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
     </message>
     <message>
-      <source>its state is unknown</source>
+      <source>the cluster state is unknown</source>
       <translation>상태를 알 수 없음</translation>
     </message>
     <message>
-      <source>The cluster cannot become ready: {reason}.</source>
+      <source>The cluster failed to become ready: {reason}.</source>
       <translation>클러스터를 준비할 수 없습니다: {reason}.</translation>
     </message>
     <message>
@@ -1733,7 +1733,7 @@
       <translation>이 KafkaLab에는 jar 목록이 없습니다. 대신 Kafka 설치 디렉터리를 지정하세요.</translation>
     </message>
     <message>
-      <source>This requires a one-time download of Apache Kafka jars ({size} MB). Allow it with the download argument, or set kafka_home to a Kafka installation directory.</source>
+      <source>Apache Kafka JARs ({size} MB) must be downloaded first. Pass the download argument to allow this one-time download, or set kafka_home to a Kafka installation directory.</source>
       <translation>Apache Kafka의 jar {size} MB가 필요하며 한 번만 받습니다. download 인수로 허용하거나 kafka_home으로 Kafka 설치 디렉터리를 지정하세요.</translation>
     </message>
     <message>
@@ -1821,7 +1821,7 @@
       <translation>{program}이(가) 준비되기 전에 종료되었습니다.</translation>
     </message>
     <message>
-      <source>{program} has stopped processing.</source>
+      <source>{program} has stopped processing records.</source>
       <translation>{program}이(가) 처리를 멈췄습니다.</translation>
     </message>
     <message>
@@ -1919,7 +1919,7 @@
       <translation>마이그레이션이나 롤백이 이미 진행 중입니다. 끝날 때까지 기다리세요.</translation>
     </message>
     <message>
-      <source>A migration requires all brokers. Start the cluster with brokers {ids} included.</source>
+      <source>All brokers must be running for a migration. Restart the cluster so that it includes brokers {ids}.</source>
       <translation>마이그레이션에는 모든 브로커가 참여해야 합니다. 브로커 {ids}도 포함해 클러스터를 시작하세요.</translation>
     </message>
     <message>
@@ -1982,7 +1982,7 @@
       <translation>속도 제한은 초당 1바이트 이상이어야 합니다.</translation>
     </message>
     <message>
-      <source>Broker {broker} does not report its current throttle rate, so the rate could not be restored afterward. Move the replicas without a throttle.</source>
+      <source>Cannot apply a throttle: broker {broker} does not report its current throttle rate, so that rate could not be restored afterward. Move the replicas without a throttle.</source>
       <translation>브로커 {broker}에서 속도 제한 값을 알려 주지 않아 나중에 복원할 수 없습니다. 속도 제한 없이 이동하세요.</translation>
     </message>
   </context>
@@ -2098,7 +2098,7 @@
       <translation>노드 {node_id}에는 {name}의 복제본이 없습니다.</translation>
     </message>
     <message>
-      <source>The broker is not running; it is {state}.</source>
+      <source>The broker is not running (state: {state}).</source>
       <translation>브로커가 실행 중이 아닙니다. 상태: {state}.</translation>
     </message>
     <message>
@@ -2153,15 +2153,15 @@
       <translation>노드 {node_id}이(가) 없습니다. 있는 노드: {ids}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be started: it is {state}.</source>
+      <source>Node {node_id} cannot be started because it is {state}.</source>
       <translation>노드 {node_id}을(를) 시작할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be killed: it is {state}.</source>
+      <source>Node {node_id} cannot be killed because it is {state}.</source>
       <translation>노드 {node_id}을(를) 강제 종료할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be stopped: it is {state}.</source>
+      <source>Node {node_id} cannot be stopped because it is {state}.</source>
       <translation>노드 {node_id}을(를) 중지할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
@@ -2169,15 +2169,15 @@
       <translation>시그널 {number}</translation>
     </message>
     <message>
-      <source>it exited unexpectedly</source>
+      <source>the node exited unexpectedly</source>
       <translation>예기치 않게 종료됨</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be paused: it is {state}.</source>
+      <source>Node {node_id} cannot be paused because it is {state}.</source>
       <translation>노드 {node_id}을(를) 일시 정지할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
     <message>
-      <source>Node {node_id} cannot be resumed: it is {state}.</source>
+      <source>Node {node_id} cannot be resumed because it is {state}.</source>
       <translation>노드 {node_id}을(를) 재개할 수 없습니다. 현재 상태: {state}.</translation>
     </message>
   </context>
@@ -2192,14 +2192,14 @@
       <translation>노드 {node_id}의 프로세스가 종료됨</translation>
     </message>
     <message>
-      <source>its process exited with status {status}</source>
+      <source>the node's process exited with status {status}</source>
       <translation>프로세스가 종료 코드 {status}(으)로 끝남</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/lab/nodes/rule_control.py</name>
     <message>
-      <source>Timed out after {seconds:g} s: rule {rule} has {hits} of {wanted} expected hits. Matching requests: {seen}.</source>
+      <source>Timed out after {seconds:g} s: rule {rule} was triggered {hits} of the expected {wanted} times. Matching requests: {seen}.</source>
       <translation>{seconds:g}초 동안 규칙 {rule}이(가) {wanted}번 중 {hits}번 적용되었습니다. 조건에 맞은 요청: {seen}.</translation>
     </message>
     <message>
@@ -2260,7 +2260,7 @@
       <translation>{nodes} 수는 1~{limit}개여야 합니다. 입력한 값: {count}</translation>
     </message>
     <message>
-      <source>Node {node_id} needs a unique, non-negative id, a role and valid ports.</source>
+      <source>Node {node_id} is invalid. Each node needs a unique, non-negative ID, a role and valid ports.</source>
       <translation>{node_id}번 노드에는 0 이상의 고유한 ID, 역할, 올바른 포트가 필요합니다.</translation>
     </message>
     <message>
@@ -2284,11 +2284,11 @@
       <translation>브로커가 {brokers}개이면 {what}은(는) 0(임의의 빈 포트)~{limit} 사이여야 합니다. 입력한 값: {port}</translation>
     </message>
     <message>
-      <source>The data directory {path} contains cluster {found}, not {asked}. The cluster id cannot be changed. Start with --cluster-id {found}, or choose another directory.</source>
+      <source>The data directory {path} belongs to cluster {found}, but cluster ID {asked} was requested. The cluster ID cannot be changed. Use --cluster-id {found}, or choose another directory.</source>
       <translation>{path} 데이터 디렉터리의 클러스터는 {asked}이(가) 아니라 {found}입니다. 클러스터 ID는 바꿀 수 없습니다. --cluster-id {found} 옵션으로 시작하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
-      <source>Brokers {ids} were removed from the cluster in {path}. Start the cluster with more brokers.</source>
+      <source>No brokers are left to start, because brokers {ids} were removed from the cluster in {path}. Increase the number of brokers.</source>
       <translation>{path}의 클러스터에서 브로커 {ids}이(가) 제거되었습니다. 브로커 수를 늘려 시작하세요.</translation>
     </message>
     <message>
@@ -2316,11 +2316,11 @@
       <translation>데이터 디렉터리 {path}에는 주키퍼를 쓰는 클러스터가 있습니다. --zookeeper {found} 옵션으로 시작하거나 다른 디렉터리를 선택하세요. 실행 중에 migrate-to-kraft 명령(Python에서는 migrate_to_kraft)으로 KRaft로 옮길 수 있습니다.</translation>
     </message>
     <message>
-      <source>The data directory {path} contains a ZooKeeper ensemble of size {found}, not {asked}. The size cannot be changed. Start with --zookeeper {found}, or choose another directory.</source>
+      <source>The data directory {path} contains a ZooKeeper ensemble of size {found}, but size {asked} was requested. An ensemble cannot be resized. Use --zookeeper {found}, or choose another directory.</source>
       <translation>데이터 디렉터리 {path}의 앙상블은 노드가 {asked}개가 아니라 {found}개입니다. 크기는 바꿀 수 없습니다. --zookeeper {found} 옵션으로 시작하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
-      <source>The data directory {path} contains a cluster with controllers {found}, not {asked}. The quorum cannot be changed at startup. Start with {count} controllers ({mode}), or choose another directory.</source>
+      <source>The cluster in the data directory {path} has controllers {found}, but controllers {asked} were requested. The quorum cannot be changed at startup. Start with {count} controllers ({mode}), or choose another directory.</source>
       <translation>{path} 데이터 디렉터리에 있는 클러스터의 컨트롤러는 {asked}이(가) 아니라 {found}입니다. 시작할 때는 쿼럼을 바꿀 수 없습니다. 컨트롤러 {count}개({mode})로 시작하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
@@ -2332,11 +2332,11 @@
       <translation>분리</translation>
     </message>
     <message>
-      <source>The nodes in the data directory {path} have 1 log directory each, not {asked}. Start with 1 log directory so that they can find their data, or choose another data directory.</source>
+      <source>The cluster in {path} was created with 1 log directory per node, but {asked} were requested. Set the number of log directories to 1, or choose another data directory.</source>
       <translation>{path} 데이터 디렉터리의 노드에는 로그 디렉터리가 {asked}개가 아니라 1개씩 있어 데이터를 찾을 수 없게 됩니다. 1개로 시작하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
-      <source>The nodes in the data directory {path} have {found} log directories each, not {asked}. Start with {found} or more so that they can find their data, or choose another data directory.</source>
+      <source>The cluster in {path} uses {found} log directories per node, which cannot be reduced to {asked}. Set the number of log directories to {found} or more, or choose another data directory.</source>
       <translation>{path} 데이터 디렉터리의 노드에는 로그 디렉터리가 {asked}개가 아니라 {found}개씩 있어 데이터를 찾을 수 없게 됩니다. {found}개 이상으로 시작하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
@@ -2352,7 +2352,7 @@
       <translation>{path} 파일이 올바르지 않습니다({reason}). 파일을 고치거나 다른 디렉터리를 선택하세요.</translation>
     </message>
     <message>
-      <source>it is not valid JSON at line {line}, column {column}</source>
+      <source>invalid JSON at line {line}, column {column}</source>
       <translation>{line}행 {column}열이 올바른 JSON이 아님</translation>
     </message>
     <message>
@@ -2364,7 +2364,7 @@
       <translation>일부 값의 타입이 잘못됨</translation>
     </message>
     <message>
-      <source>The cluster in this directory was created by a newer version of KafkaLab. It uses format {found}, but this version supports format {known}. Update KafkaLab or choose another directory.</source>
+      <source>The cluster in this directory was created by a newer version of KafkaLab. Its data format is {found}, but this version only supports format {known}. Update KafkaLab or choose another directory.</source>
       <translation>더 새로운 KafkaLab에서 만든 클러스터입니다(형식 {found}, 이 버전은 {known}). KafkaLab을 업데이트하거나 다른 디렉터리를 선택하세요.</translation>
     </message>
   </context>
@@ -2398,7 +2398,7 @@
   <context>
     <name>kafkalab/lab/plan/ports.py</name>
     <message>
-      <source>Brokers can only listen on this machine's addresses and host names. Change --host or the listeners config.</source>
+      <source>The host must be an IP address or host name of this machine. Change --host or the listeners config.</source>
       <translation>브로커는 이 컴퓨터의 주소와 이름에서만 수신할 수 있습니다. --host나 listeners로 다른 주소를 지정하세요.</translation>
     </message>
     <message>
@@ -2439,7 +2439,7 @@
       <translation>{topic} 토픽이 없습니다.</translation>
     </message>
     <message>
-      <source>{value} is not a ledger entry. Pass an item from the entries attribute of a ledger count.</source>
+      <source>{value} is not a ledger entry. Pass one of the items in a ledger count's entries attribute.</source>
       <translation>{value}은(는) 원장의 항목이 아닙니다. 각 집계의 entries에 항목이 있습니다.</translation>
     </message>
   </context>
@@ -2521,7 +2521,7 @@
   <context>
     <name>kafkalab/lab/saved/folders.py</name>
     <message>
-      <source>{path} is a link. Move the linked files into the cluster's data directory first.</source>
+      <source>{path} is a link to another location. Move the linked files into the cluster's data directory first.</source>
       <translation>{path} 경로는 링크입니다. 먼저 파일을 클러스터 디렉터리로 옮기세요.</translation>
     </message>
     <message>
@@ -2618,7 +2618,7 @@
       <translation>{path}을(를) 읽을 수 없습니다: {error}. 소유자나 권한을 바꾸세요.</translation>
     </message>
     <message>
-      <source>The password in {path} can have up to 200 ASCII characters, without spaces, quotes or backslashes.</source>
+      <source>The password in {path} must be at most 200 ASCII characters long and must not contain spaces, quotes or backslashes.</source>
       <translation>{path}의 비밀번호는 공백, 따옴표, 역슬래시가 없는 ASCII 문자로 최대 200자입니다.</translation>
     </message>
   </context>

@@ -20,7 +20,7 @@
       <translation>이 단계는 이 형식으로 제공되지 않습니다. 다른 형식을 선택하세요.</translation>
     </message>
     <message>
-      <source>This step has nothing to run.</source>
+      <source>This step has no commands to run.</source>
       <translation>이 단계에는 실행할 것이 없습니다.</translation>
     </message>
     <message>
@@ -151,7 +151,7 @@
       <translation>다음 레슨</translation>
     </message>
     <message>
-      <source>You have reached the end of the list.</source>
+      <source>This is the last lesson or exercise in the list.</source>
       <translation>이것이 마지막입니다.</translation>
     </message>
     <message>
@@ -199,12 +199,12 @@
       <translation>이 단계의 페이지 보기</translation>
     </message>
     <message>
-      <source>You have finished.</source>
+      <source>You have completed all steps.</source>
       <translation>모두 마쳤습니다.</translation>
     </message>
     <message>
-      <source>Something unexpected happened.</source>
-      <translation>예상하지 못한 일이 일어났습니다.</translation>
+      <source>The cluster is not in the state that the lesson expects.</source>
+      <translation>클러스터가 레슨에서 예상한 상태가 아닙니다.</translation>
     </message>
     <message>
       <source>Setting up this step…</source>
@@ -251,7 +251,7 @@
       </translation>
     </message>
     <message>
-      <source>Correct the file, then click here.</source>
+      <source>Fix the file, then click here to reload it.</source>
       <translation>파일을 고친 다음 여기를 클릭하세요.</translation>
     </message>
     <message>

@@ -41,7 +41,7 @@
       <translation>캡처된 요청에서 찾는 중…</translation>
     </message>
     <message>
-      <source>These records are not in the captured requests. Capture was off, the requests were evicted, or only their headers were kept.</source>
+      <source>These records were not found in the captured requests. Either request capture was off, the requests were evicted from the buffer, or only their headers were captured.</source>
       <translation>캡처된 요청에 이 레코드가 없습니다. 캡처가 꺼져 있었거나, 이미 버렸거나, 헤더만 보관했습니다.</translation>
     </message>
     <message>

@@ -112,7 +112,7 @@
       <translation>레슨에는 # 제목이 하나 있고, 그 뒤에 단계마다 ## 제목이 옵니다.</translation>
     </message>
     <message>
-      <source>There is no open code block to close. Start a block with ```lesson, ```sh or ```python.</source>
+      <source>This line closes a code block that was never opened. Start a block with ```lesson, ```sh or ```python.</source>
       <translation>블록은 ```lesson, ```sh 또는 ```python으로 시작합니다. 이 줄이 닫을 블록은 없습니다.</translation>
     </message>
     <message>
@@ -181,7 +181,7 @@
       <translation>여기에 '{what}' 항목이 레슨에는 {wanted}개, 번역에는 {found}개 있습니다.</translation>
     </message>
     <message>
-      <source>The original lesson marks a different choice as correct.</source>
+      <source>The translation marks a different answer as correct than the original lesson does.</source>
       <translation>레슨에는 다른 보기가 정답으로 표시되어 있습니다.</translation>
     </message>
     <message>
@@ -229,11 +229,11 @@
       <translation>'{key}:' 항목은 첫 단계 앞에 써야 합니다.</translation>
     </message>
     <message>
-      <source>Put 'undo:' directly after the 'wrong:' that it reverts.</source>
+      <source>Put 'undo:' directly after the 'wrong:' line that it reverts.</source>
       <translation>'undo:'는 되돌릴 'wrong:' 바로 다음에 쓰세요.</translation>
     </message>
     <message>
-      <source>A heading must contain text. It cannot contain live values, because it is shown before its step runs.</source>
+      <source>A heading must contain text and must not contain live values, because headings are shown before their steps run.</source>
       <translation>제목에는 글이 있어야 하며, 측정값은 넣을 수 없습니다. 제목은 단계가 시작되기 전에 표시됩니다.</translation>
     </message>
     <message>
@@ -248,7 +248,7 @@
       <translation>닫는 따옴표가 없습니다.</translation>
     </message>
     <message>
-      <source>The name of the value to check is missing. Example: leader orders-0</source>
+      <source>The condition does not say which value to check. Example: leader orders-0</source>
       <translation>측정 항목이 없습니다. 예: leader orders-0</translation>
     </message>
   </context>
@@ -281,7 +281,7 @@
       <translation>'{name}' 페이지는 없습니다. 혹시 {nearest}인가요?</translation>
     </message>
     <message>
-      <source>Write '{text}' as: {usage}</source>
+      <source>'{text}' is not valid. Expected syntax: {usage}</source>
       <translation>'{text}' 항목은 다음 형식으로 쓰세요: {usage}</translation>
     </message>
   </context>

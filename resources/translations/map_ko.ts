@@ -191,7 +191,7 @@
       <translation>세부 정보</translation>
     </message>
     <message>
-      <source>leads {leads} of {hosts}</source>
+      <source>leader for {leads} of {hosts} partitions</source>
       <translation>{hosts}개 중 리더 {leads}개</translation>
     </message>
     <message>
@@ -226,7 +226,7 @@
   <context>
     <name>kafkalab/ui/features/map/cluster_regions.py</name>
     <message>
-      <source>{node}, {state}, leads {leads} of {hosts}</source>
+      <source>{node}, {state}, leader for {leads} of {hosts} partitions</source>
       <translation>{node}, {state}, {hosts}개 중 리더 {leads}개</translation>
     </message>
     <message>
@@ -383,7 +383,7 @@
       <translation>수신</translation>
     </message>
     <message>
-      <source>Record bytes from producers</source>
+      <source>Bytes of record data received from producers</source>
       <translation>프로듀서에게서 받은 레코드 바이트</translation>
     </message>
     <message>
@@ -392,7 +392,7 @@
       <translation>송신</translation>
     </message>
     <message>
-      <source>Record bytes to consumers</source>
+      <source>Bytes of record data sent to consumers</source>
       <translation>컨슈머에게 보낸 레코드 바이트</translation>
     </message>
   </context>
@@ -415,7 +415,7 @@
       <translation>로그 끝 {log_end_offset}{behind} · 하이 워터마크 {high_watermark}</translation>
     </message>
     <message>
-      <source>newest snapshot ends at {snapshot_end_offset}, epoch {snapshot_epoch}</source>
+      <source>latest snapshot ends at offset {snapshot_end_offset}, epoch {snapshot_epoch}</source>
       <translation>최신 스냅샷 끝 {snapshot_end_offset}, 에포크 {snapshot_epoch}</translation>
     </message>
     <message>
@@ -611,7 +611,7 @@ Kafka 클라이언트를 {address}에 연결하면 여기에 표시됩니다.</t
       <translation>레코드를 전송하거나 클릭하면 따라갈 수 있습니다.</translation>
     </message>
     <message>
-      <source>The outlined record is at offset {offset} of partition {partition}. Its steps are listed below the diagram.</source>
+      <source>The outlined record is at offset {offset} of partition {partition}. Each step of its path through the cluster is listed below the diagram.</source>
       <translation>테두리로 표시된 레코드는 파티션 {partition}의 오프셋 {offset}에 있습니다. 거쳐 간 단계는 다이어그램 아래에 나옵니다.</translation>
     </message>
     <message>
@@ -647,7 +647,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>브로커 강제 종료</translation>
     </message>
     <message>
-      <source>Kill {node} to simulate a crash, and watch the leaders (★) on its card. The tour restarts the broker afterward.</source>
+      <source>Kill {node} to simulate a crash, and watch leadership (★) move to other brokers. The tour restarts the broker afterward.</source>
       <translation>{node}을(를) 강제 종료해 장애를 재현하고 카드의 리더(★)를 지켜보세요. 브로커는 나중에 자동으로 재시작됩니다.</translation>
     </message>
     <message>
@@ -667,7 +667,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>새 리더가 선출되었습니다</translation>
     </message>
     <message>
-      <source>The partitions it led are unavailable for reads and writes. Failover starts when its ZooKeeper session expires.</source>
+      <source>The partitions that this broker led are unavailable for reads and writes. Failover starts when the broker's ZooKeeper session expires.</source>
       <translation>이 브로커가 리더였던 파티션은 읽을 수도 쓸 수도 없습니다. 주키퍼 세션이 만료되면 장애 조치가 시작됩니다.</translation>
     </message>
     <message>
@@ -683,7 +683,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>하트비트가 끊겨 컨트롤러가 {node}을(를) 펜싱했습니다. 동기화된 복제본이 리더(★)가 되었고, 클라이언트는 자동으로 전환합니다.</translation>
     </message>
     <message>
-      <source>The partitions it led are unavailable for reads and writes. The controller has not detected the failure and is still waiting for a heartbeat.</source>
+      <source>The partitions that this broker led are unavailable for reads and writes. The controller has not detected the failure and is still waiting for a heartbeat.</source>
       <translation>이 브로커가 리더였던 파티션은 읽을 수도 쓸 수도 없습니다. 컨트롤러는 아직 이를 모르고 하트비트를 기다립니다.</translation>
     </message>
     <message>

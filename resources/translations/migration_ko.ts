@@ -127,7 +127,7 @@
       <translation>메타데이터는 주키퍼에 있습니다</translation>
     </message>
     <message>
-      <source>No longer receives updates.</source>
+      <source>ZooKeeper no longer receives metadata updates.</source>
       <translation>더 이상 기록되지 않습니다.</translation>
     </message>
     <message>
@@ -139,7 +139,7 @@
       <translation>메타데이터를 보관합니다. 브로커 하나가 컨트롤러입니다.</translation>
     </message>
     <message>
-      <source>Stores a copy, which may be missing the latest changes.</source>
+      <source>Stores a copy of the metadata, which may be missing the latest changes.</source>
       <translation>사본이 있지만 최근 변경이 빠져 있을 수 있습니다.</translation>
     </message>
     <message>
@@ -191,7 +191,7 @@
       <translation>메타데이터 복사</translation>
     </message>
     <message>
-      <source>The active KRaft controller takes over the /controller znode and copies the metadata from ZooKeeper to its log in one transaction.</source>
+      <source>The active KRaft controller takes over the /controller znode and copies the metadata from ZooKeeper to the metadata log in a single transaction.</source>
       <translation>활성 컨트롤러가 /controller를 영구히 차지하고, znode를 트랜잭션 하나로 자신의 로그에 씁니다.</translation>
     </message>
     <message>

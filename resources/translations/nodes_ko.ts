@@ -130,7 +130,7 @@
       <translation>{node} 교체</translation>
     </message>
     <message>
-      <source>Topic {topic} has a replica on every broker, so this broker must be replaced with a new one.</source>
+      <source>Topic {topic} has a replica on every broker. To remove this broker, you must replace it with a new one.</source>
       <translation>{topic} 토픽의 복제본이 모든 브로커에 있으므로 이 브로커를 대신할 새 브로커가 필요합니다.</translation>
     </message>
   </context>

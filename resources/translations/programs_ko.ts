@@ -44,7 +44,7 @@
       <translation>클러스터에 이 이름의 토픽이 없습니다.</translation>
     </message>
     <message>
-      <source>The topic's last partition is {partition}.</source>
+      <source>The topic's highest partition number is {partition}.</source>
       <translation>이 토픽의 마지막 파티션은 {partition}입니다.</translation>
     </message>
     <message>
@@ -143,7 +143,7 @@
       <translation>클라이언트가 실행 중이 아닙니다.</translation>
     </message>
     <message>
-      <source>Only available on clusters that KafkaLab runs.</source>
+      <source>Only available on clusters managed by KafkaLab.</source>
       <translation>KafkaLab에서 실행되는 클러스터가 필요합니다.</translation>
     </message>
   </context>
@@ -213,11 +213,11 @@
       <translation>그룹이 이 멤버에 파티션을 할당하지 않았습니다.</translation>
     </message>
     <message>
-      <source>Delivered records in the order sent, newest on the right</source>
+      <source>Delivered records in the order they were sent (newest on the right)</source>
       <translation>전달된 레코드(보낸 순서, 오른쪽이 최신)</translation>
     </message>
     <message>
-      <source>Records in the order read, newest on the right</source>
+      <source>Records in the order they were read (newest on the right)</source>
       <translation>레코드(읽은 순서, 오른쪽이 최신)</translation>
     </message>
   </context>
@@ -289,7 +289,7 @@
       <translation>유실</translation>
     </message>
     <message>
-      <source>Acknowledged, but missing from the current leader's log.</source>
+      <source>These records were acknowledged but are missing from the current leader's log.</source>
       <translation>확인 응답을 받았지만 현재 리더의 로그에 없습니다.</translation>
     </message>
     <message>

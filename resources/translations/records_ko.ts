@@ -48,7 +48,7 @@
       <translation>JSON에는 {name}이(가) 없습니다. 따옴표로 감싸거나 null을 쓰세요.</translation>
     </message>
     <message>
-      <source>it is nested too deeply</source>
+      <source>the JSON is nested too deeply</source>
       <translation>너무 깊게 중첩되어 있습니다</translation>
     </message>
     <message>
@@ -71,7 +71,7 @@
       <translation>파일이 Markdown 코드 블록 표시로 시작합니다. ```가 있는 줄을 지우세요.</translation>
     </message>
     <message>
-      <source>{name} is not a text file. Unpack it, or save it as CSV or JSON Lines.</source>
+      <source>{name} is not a text file. Extract it if it is an archive, or save it as CSV or JSON Lines.</source>
       <translation>{name} 파일은 텍스트 파일이 아닙니다. 압축을 풀거나 CSV 또는 JSON Lines로 저장하세요.</translation>
     </message>
     <message>
@@ -83,7 +83,7 @@
       <translation>{name} 파일은 {encoding} 텍스트가 아닙니다. 저장할 때 사용한 인코딩을 선택하세요.</translation>
     </message>
     <message>
-      <source>A file this large must have one JSON document per line. Convert it with jq -c.</source>
+      <source>This file is too large to import as a single JSON document. Convert it to one document per line with jq -c.</source>
       <translation>이렇게 큰 파일은 한 줄에 JSON 문서가 하나씩 있어야 합니다. jq -c로 변환할 수 있습니다.</translation>
     </message>
     <message>
@@ -144,7 +144,7 @@
       <translation>시간대가 없는 타임스탬프는 이 컴퓨터의 시간으로 읽습니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>An empty value is a tombstone only if the value_encoding column is null. Lines: {lines}.</source>
+      <source>Empty values are imported as tombstones only if their value_encoding column is null. Lines: {lines}.</source>
       <translation>value_encoding 열이 null이 아니면 빈 값은 툼스톤이 아닙니다. 줄: {lines}.</translation>
     </message>
     <message>
@@ -152,7 +152,7 @@
       <translation>내보낼 때 JSON의 공백이나 숫자가 바뀌었습니다. 원본 데이터를 포함하면 정확합니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}.</source>
+      <source>Some records exceed the topic's max.message.bytes unless they are compressed. Lines: {lines}.</source>
       <translation>일부 레코드는 압축해야만 토픽의 max.message.bytes에 맞습니다. 줄: {lines}.</translation>
     </message>
     <message>
@@ -188,11 +188,11 @@
       <translation>{name} 파일이 검사 후에 바뀌었습니다. 다시 읽으세요.</translation>
     </message>
     <message>
-      <source>A key field requires importing the entire object or row as the record value.</source>
+      <source>A key field can only be used when each object or row is imported as the record value.</source>
       <translation>각 객체나 행이 값일 때만 필드에서 키를 가져올 수 있습니다.</translation>
     </message>
     <message>
-      <source>The record has no field “value”. Add it, or import the content as values.</source>
+      <source>The record has no “value” field. Add the field, or import each object or row as a record value.</source>
       <translation>레코드에 “value” 필드가 없습니다. 필드를 추가하거나 내용을 값으로 가져오세요.</translation>
     </message>
     <message>
@@ -208,7 +208,7 @@
       <translation>다음 필드는 제외됩니다: {names}.</translation>
     </message>
     <message>
-      <source>These columns were specified as text columns but are not in the table: {names}.</source>
+      <source>These text columns were not found in the table: {names}.</source>
       <translation>표에 다음 텍스트 열이 없습니다: {names}.</translation>
     </message>
     <message>
@@ -227,7 +227,7 @@
   <context>
     <name>kafkalab/records/files/layouts.py</name>
     <message>
-      <source>The field names suggest Kafka records, but the key or value is missing. Each entry is imported in full as a record value.</source>
+      <source>The fields look like Kafka records, but the key or value field is missing. Each whole entry is imported as a record value.</source>
       <translation>필드 이름은 레코드와 같지만 키나 값이 없습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -243,7 +243,7 @@
       <translation>객체에 “value” 필드만 있어 그 내용을 값으로 가져옵니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like a record with key and value, but line {other} does not. Each entry is imported in full as a record value.</source>
+      <source>Line {line} looks like a record with key and value, but line {other} does not. Each whole entry is imported as a record value.</source>
       <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 {other}번째 줄은 그렇지 않습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -352,7 +352,7 @@
       <translation>{program}에서 이 레코드의 바이트를 모두 저장하지 않았습니다. kafkalab export로 토픽을 내보내세요.</translation>
     </message>
     <message>
-      <source>{program} has decoded this record from {encoding}. Choose a format to encode it with, or export the raw bytes instead.</source>
+      <source>{program} exported this record in decoded form (originally {encoding}). Choose a format to re-encode it, or export the raw bytes instead.</source>
       <translation>{program}에서 이 레코드를 {encoding} 형식에서 디코딩했습니다. 쓸 형식을 고르거나 원본 바이트를 내보내세요.</translation>
     </message>
   </context>
@@ -363,7 +363,7 @@
       <translation>{line}번째 줄은 머리글이 아닙니다. 비어 있거나 너무 아래에 있습니다.</translation>
     </message>
     <message>
-      <source>The row has {found} cells, but the table has {expected} columns. Check the delimiter, the quotes, and that the file is complete.</source>
+      <source>The row has {found} cells, but the table has {expected} columns. Check the delimiter and the quotes, and make sure that the file is complete.</source>
       <translation>이 행의 셀은 {found}개, 표의 열은 {expected}개입니다. 구분자와 따옴표, 파일이 완전한지 확인하세요.</translation>
     </message>
     <message>
@@ -371,7 +371,7 @@
       <translation>이 행의 따옴표가 맞지 않습니다. 따옴표 안의 따옴표는 두 번 씁니다.</translation>
     </message>
     <message>
-      <source>Both “{sign}” and “{other}” could be the delimiter.</source>
+      <source>The delimiter is ambiguous: it could be “{sign}” or “{other}”.</source>
       <translation>“{sign}”, “{other}” 모두 구분자일 수 있습니다.</translation>
     </message>
     <message>
@@ -426,8 +426,8 @@
       <translation>너무 깊게 중첩되어 있습니다</translation>
     </message>
     <message>
-      <source>Searched the .avsc files in the schema's directory and its subdirectories.</source>
-      <translation>스키마가 있는 디렉터리와 그 하위 디렉터리의 .avsc 파일에서 찾아보았습니다.</translation>
+      <source>The type was not found in any .avsc file in the schema's directory or its subdirectories.</source>
+      <translation>스키마가 있는 디렉터리와 그 하위 디렉터리의 .avsc 파일에서 이 타입을 찾지 못했습니다.</translation>
     </message>
   </context>
   <context>
@@ -543,7 +543,7 @@
   <context>
     <name>kafkalab/records/formats/json_schema.py</name>
     <message>
-      <source>The record was not validated because validation against this schema takes too long.</source>
+      <source>The record was not validated because validation against this schema timed out.</source>
       <translation>레코드를 검사하지 않았습니다. 이 스키마로는 너무 오래 걸립니다.</translation>
     </message>
     <message>
@@ -712,7 +712,7 @@
       <translation>레코드에 스키마에 없는 필드가 있습니다. 이 필드는 표시되지 않으며, 레코드를 편집하면 사라집니다.</translation>
     </message>
     <message>
-      <source>{field} is a number that JSON cannot represent. It is shown as text, and becomes text if it is edited.</source>
+      <source>{field} is a number that JSON cannot represent. It is shown as a string and will be saved as a string if you edit the record.</source>
       <translation>{field} 필드는 JSON에 없는 숫자입니다. 텍스트로 표시되며, 편집하면 텍스트가 됩니다.</translation>
     </message>
     <message>
@@ -833,7 +833,7 @@
       <translation>{url}의 레지스트리가 {request} 요청에 HTTP {status} 상태를 반환했습니다: {reason}</translation>
     </message>
     <message>
-      <source>Too many schema IDs were not found in the registry. Choose another format for these records.</source>
+      <source>Schema lookups were stopped because many of the schema IDs do not exist in the registry. Choose another format for these records.</source>
       <translation>레지스트리에 없는 스키마 ID가 너무 많습니다. 이 레코드에는 다른 형식을 선택하세요.</translation>
     </message>
     <message>
@@ -845,7 +845,7 @@
       <translation>레지스트리에 ID가 {id}인 스키마가 없습니다.</translation>
     </message>
     <message>
-      <source>The schema has more than {count} references, or they exceed {megabytes} MB or take over {seconds} s to load.</source>
+      <source>The schema's references could not be loaded. The limits are {count} references, {megabytes} MB and {seconds} s of loading time.</source>
       <translation>스키마의 참조가 {count}개 또는 {megabytes} MB를 넘거나, 읽는 데 {seconds}초 넘게 걸립니다.</translation>
     </message>
     <message>
@@ -865,7 +865,7 @@
       <translation>연결 닫힘</translation>
     </message>
     <message>
-      <source>The registry at {url} is not responding ({reason}). Check the URL and that the registry is running.</source>
+      <source>The registry at {url} is not responding ({reason}). Check the URL and make sure that the registry is running.</source>
       <translation>{url} 레지스트리가 응답하지 않습니다({reason}). 주소와 실행 여부를 확인하세요.</translation>
     </message>
     <message>
@@ -892,7 +892,7 @@
       <translation>올바른 {language} 스키마가 아닙니다: {reason}</translation>
     </message>
     <message>
-      <source>Could not generate a reasonably small example for this schema. Enter the record manually.</source>
+      <source>The example record for this schema would be too large to generate. Enter the record manually.</source>
       <translation>이 스키마를 통과하는 적당한 크기의 예시를 찾지 못했습니다. 레코드를 직접 작성하세요.</translation>
     </message>
     <message>
@@ -929,11 +929,11 @@
   <context>
     <name>kafkalab/records/reading/logs.py</name>
     <message>
-      <source>The partition has no leader. Start one of its brokers.</source>
+      <source>The partition has no leader. Start a broker that hosts one of its replicas.</source>
       <translation>리더가 없습니다. 이 파티션의 브로커 중 하나를 시작하세요.</translation>
     </message>
     <message>
-      <source>The next batch exceeds this client's quota (consumer_byte_rate).</source>
+      <source>The next batch could not be fetched because this client is throttled by a quota (consumer_byte_rate).</source>
       <translation>다음 배치가 이 클라이언트의 쿼터(consumer_byte_rate)를 넘습니다.</translation>
     </message>
     <message>
@@ -971,8 +971,8 @@
   <context>
     <name>kafkalab/records/search/expressions.py</name>
     <message>
-      <source>The expression could take too long to evaluate. Do not build lists or objects, and call at most four functions.</source>
-      <translation>너무 오래 걸릴 수 있습니다. 목록이나 객체를 만들지 말고 함수는 4개까지만 호출하세요.</translation>
+      <source>It is too complex to evaluate. Remove any list or object constructors, and use at most four function calls.</source>
+      <translation>너무 복잡하여 계산할 수 없습니다. 목록이나 객체를 만들지 말고 함수는 4개까지만 호출하세요.</translation>
     </message>
     <message>
       <source>The filter is nested too deeply.</source>
@@ -998,7 +998,7 @@
       <translation>올바른 정규식이 아닙니다: {reason}. RE2 문법을 따르며 전후방 탐색과 역참조는 쓸 수 없습니다.</translation>
     </message>
     <message>
-      <source>This regular expression would take too long. Use fewer or smaller repetitions.</source>
+      <source>The regular expression is too complex. Use fewer repetition operators or smaller repeat counts.</source>
       <translation>이 정규식은 너무 오래 걸립니다. 반복의 개수나 횟수를 줄이세요.</translation>
     </message>
   </context>
@@ -1061,7 +1061,7 @@
   <context>
     <name>kafkalab/records/writing/templates.py</name>
     <message>
-      <source>Counts up from a number</source>
+      <source>A counter that starts at the given number</source>
       <translation>지정한 수부터 차례로 증가</translation>
     </message>
     <message>
@@ -1180,7 +1180,7 @@
       <translation>이 레코드에는 헤더가 없습니다.</translation>
     </message>
     <message>
-      <source>Showing the first {count} characters. To get the full value, switch to Hex, or copy or save it.</source>
+      <source>Showing the first {count} characters. To see the full value, switch to Hex, copy the value, or save it to a file.</source>
       <translation>처음 {count}자만 표시합니다. 전체를 보려면 16진수를 선택하거나 값을 복사 또는 저장하세요.</translation>
     </message>
     <message>
@@ -1360,7 +1360,7 @@
       <translation>오프셋, 13:50, 2시간 전</translation>
     </message>
     <message>
-      <source>An offset, -100 for the last 100 of each partition, or a time: 13:50, -2h, yesterday 9:00</source>
+      <source>Enter an offset, a negative number (-100 for the last 100 records of each partition), or a time (13:50, -2h, yesterday 9:00)</source>
       <translation>오프셋, -100(파티션마다 마지막 100개) 또는 시각: 13:50, 2시간 전, 어제 9:00</translation>
     </message>
     <message>
@@ -1597,7 +1597,7 @@
       <translation>미확정</translation>
     </message>
     <message>
-      <source>This record's transaction, or an earlier one, was still open when the record was read. Reload to see the outcome.</source>
+      <source>This transaction or an earlier transaction was still open when the record was read. Reload to see whether the record was committed.</source>
       <translation>읽을 당시 이 트랜잭션이나 앞선 트랜잭션이 진행 중이었습니다. 결과를 보려면 다시 읽으세요.</translation>
     </message>
     <message>
@@ -1671,7 +1671,7 @@
       <translation>{partitions}의 레코드가 빠져 있습니다: {reason}</translation>
     </message>
     <message>
-      <source>The list is full. Narrow the search, start at another offset or time, or export the records.</source>
+      <source>The list has reached its size limit. Narrow the search, start at another offset or time, or export the records.</source>
       <translation>목록이 가득 찼습니다. 검색 범위를 좁히거나, 다른 오프셋이나 시각에서 시작하거나, 레코드를 내보내세요.</translation>
     </message>
     <message numerus="yes">
@@ -1681,7 +1681,7 @@
       </translation>
     </message>
     <message>
-      <source>Stopped before any records were found.</source>
+      <source>The search was stopped before any records were found.</source>
       <translation>레코드를 찾기 전에 읽기를 중지했습니다.</translation>
     </message>
     <message>
@@ -1697,7 +1697,7 @@
       <translation>그 이후에는 레코드가 없습니다. 더 이른 오프셋이나 시각을 지정하세요.</translation>
     </message>
     <message>
-      <source>There are no records here yet. Write one, or start a producer.</source>
+      <source>There are no records here yet. Write a record, or start a producer.</source>
       <translation>아직 레코드가 없습니다. 레코드를 쓰거나 프로듀서를 시작하세요.</translation>
     </message>
   </context>

@@ -96,7 +96,7 @@
       <translation>이 속성은 {writer}에 정의되어 있지만 {reader}에서는 허용되지 않습니다.</translation>
     </message>
     <message>
-      <source>The property is restricted in {reader}, but {writer} allows any value for it (additionalProperties is not false).</source>
+      <source>The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false).</source>
       <translation>이 속성은 {reader}에서 제한되지만 {writer}에서는 모든 값이 허용됩니다(additionalProperties가 false가 아님).</translation>
     </message>
     <message>
@@ -188,7 +188,7 @@
       <translation>이 필드는 {writer}에서 oneof {name}에 속하지만 {reader}에서는 속하지 않습니다.</translation>
     </message>
     <message>
-      <source>The field belongs to the oneof {name} in {reader}, but {writer} can set it alongside the other members.</source>
+      <source>The field belongs to the oneof {name} in {reader}, but in {writer} it can be set together with other fields of that oneof.</source>
       <translation>이 필드는 {reader}에서 oneof {name}에 속하지만 {writer}에서는 다른 멤버와 함께 설정할 수 있습니다.</translation>
     </message>
   </context>

@@ -124,7 +124,7 @@
       <translation>리밸런스 추적</translation>
     </message>
     <message>
-      <source>Shows the requests of all members in this rebalance or the preceding one</source>
+      <source>Shows the requests of all members during the current or most recent rebalance</source>
       <translation>이 리밸런스 또는 직전 리밸런스에서 모든 멤버가 보낸 요청을 표시합니다</translation>
     </message>
     <message>
@@ -174,7 +174,7 @@
       <translation>특정 API</translation>
     </message>
     <message>
-      <source>All but one API</source>
+      <source>Exclude an API</source>
       <translation>API 하나 제외</translation>
     </message>
     <message>

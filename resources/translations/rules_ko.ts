@@ -47,7 +47,7 @@
       <translation>테스트로 복사</translation>
     </message>
     <message>
-      <source>Copies a test that adds this rule, in the language that you choose.</source>
+      <source>Copies test code that adds this rule. You can choose the programming language.</source>
       <translation>이 규칙을 추가하는 테스트를 선택한 언어로 복사합니다.</translation>
     </message>
     <message>
@@ -257,7 +257,7 @@
       <translation>{count}개 켜짐</translation>
     </message>
     <message>
-      <source>only the first triggered rule is applied to a request</source>
+      <source>if several rules match a request, only the first one that triggers is applied</source>
       <translation>먼저 적용되는 규칙이 우선</translation>
     </message>
     <message>
@@ -320,7 +320,7 @@
       <translation>약 {span} 후({setting})</translation>
     </message>
     <message>
-      <source>any time now ({setting})</source>
+      <source>at any moment ({setting})</source>
       <translation>곧({setting})</translation>
     </message>
     <message>
@@ -386,7 +386,7 @@
       <translation>보류된 요청</translation>
     </message>
     <message>
-      <source>No requests are being held. Right-click a request to hold the next similar request here until you release it.</source>
+      <source>No requests are being held. To hold one, right-click a request and choose “Hold the next similar request”.</source>
       <translation>보류된 요청이 없습니다. 요청을 오른쪽 클릭해 같은 종류의 다음 요청을 보류하세요. 그 요청은 해제할 때까지 여기서 대기합니다.</translation>
     </message>
     <message>

@@ -11,7 +11,7 @@
   <context>
     <name>kafkalab/ui/features/schemas/draft_dialog.py</name>
     <message>
-      <source>Edit or paste a schema. It is checked with the type and references of the latest version, and is not registered.</source>
+      <source>Edit or paste a schema to check its compatibility. The check uses the schema type and references of the latest version. The schema is not registered.</source>
       <translation>스키마를 편집하거나 붙여 넣으세요. 최신 버전의 유형과 참조로 검사하며, 등록하지는 않습니다.</translation>
     </message>
     <message>
@@ -27,11 +27,11 @@
       <translation>검사 중…</translation>
     </message>
     <message>
-      <source>The compatibility level {level} rejects this schema.</source>
+      <source>This schema is not allowed under compatibility level {level}.</source>
       <translation>{level} 호환성 수준에서 거부되는 스키마입니다.</translation>
     </message>
     <message>
-      <source>The compatibility level {level} allows this schema.</source>
+      <source>This schema is allowed under compatibility level {level}.</source>
       <translation>{level} 호환성 수준에서 허용되는 스키마입니다.</translation>
     </message>
   </context>
@@ -70,7 +70,7 @@
       <translation>스키마 레지스트리에 연결…</translation>
     </message>
     <message>
-      <source>{name}, {words}: copy</source>
+      <source>Copy {name}: {words}</source>
       <translation>{name}, {words}: 복사</translation>
     </message>
     <message>
@@ -124,11 +124,11 @@
       <translation>상위 호환: 이전 스키마로 새 레코드를 읽을 수 있습니다.</translation>
     </message>
     <message>
-      <source>Not backward compatible: the new schema cannot read all records of version {version}.</source>
+      <source>Not backward compatible: the new schema cannot read all records written with version {version}.</source>
       <translation>하위 호환 안 됨: 버전 {version}의 레코드를 새 스키마로 읽지 못할 수 있습니다.</translation>
     </message>
     <message>
-      <source>Not forward compatible: version {version} cannot read all records of the new schema.</source>
+      <source>Not forward compatible: version {version} cannot read all records written with the new schema.</source>
       <translation>상위 호환 안 됨: 새 스키마의 레코드를 버전 {version}에서 읽지 못할 수 있습니다.</translation>
     </message>
     <message>
@@ -136,7 +136,7 @@
       <translation>호환되지 않는 필드</translation>
     </message>
     <message>
-      <source>The compatibility level allows this.</source>
+      <source>The current compatibility level allows this change.</source>
       <translation>현재 호환성 수준에서는 허용됩니다.</translation>
     </message>
     <message>
@@ -226,7 +226,7 @@
       </translation>
     </message>
     <message>
-      <source>No schemas yet. Set schema.registry.url to the URL above, and your serializers will register them.</source>
+      <source>No schemas yet. Set schema.registry.url to the URL above, and your serializers will register their schemas.</source>
       <translation>아직 스키마가 없습니다. schema.registry.url을 위의 URL로 설정하면 시리얼라이저가 스키마를 등록합니다.</translation>
     </message>
     <message>

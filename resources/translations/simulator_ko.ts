@@ -27,7 +27,7 @@
       <translation>브로커 {second}이(가) 코디네이터가 되고 그룹은 11, 12, 13을 커밋합니다. 이제 이 로그가 브로커 {first}의 로그보다 깁니다</translation>
     </message>
     <message>
-      <source>broker {first} reconnects and truncates its log, and the request to commit offset 20 receives {answer}</source>
+      <source>broker {first} reconnects and truncates its log, and the request to commit offset 20 returns {answer}</source>
       <translation>브로커 {first}이(가) 돌아와 로그를 잘라냈습니다. 20의 커밋이 받은 응답: {answer}</translation>
     </message>
     <message>
@@ -184,7 +184,7 @@
       <translation>브로커 1이 재개되어 팔로워가 됩니다. 그 레코드에 대한 응답: {answer}. 다른 요청에는 NOT_LEADER_OR_FOLLOWER (6)와 FENCED_LEADER_EPOCH (74)로 응답합니다</translation>
     </message>
     <message>
-      <source>The last replica standing loses records in a power failure</source>
+      <source>The last in-sync replica loses records in a power failure</source>
       <translation>마지막으로 남은 복제본이 정전으로 레코드를 잃음</translation>
     </message>
     <message>
@@ -212,7 +212,7 @@
       <translation>장애 조치, 재시작, 프로듀서 스냅샷 유실 후에 멱등 프로듀서가 재시도함</translation>
     </message>
     <message>
-      <source>Retries get their original offsets, a sequence gap gets OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record is duplicated.</source>
+      <source>Retried batches return their original offsets, a sequence gap fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record is duplicated.</source>
       <translation>중복에는 원래 오프셋으로, 빈틈에는 OUT_OF_ORDER_SEQUENCE_NUMBER (45)로 응답하며, 어떤 레코드도 중복되지 않습니다.</translation>
     </message>
     <message>
@@ -314,7 +314,7 @@
       <translation>쿼럼의 소수파, 모든 컨트롤러의 재시작, 너무 오래 다운되었던 컨트롤러</translation>
     </message>
     <message>
-      <source>A minority commits nothing, committed metadata survives a crash of all controllers, and a lagging controller fetches a snapshot.</source>
+      <source>A minority cannot commit changes, committed metadata survives a crash of all controllers, and a lagging controller catches up from a snapshot.</source>
       <translation>소수파는 아무것도 커밋하지 못하고, 커밋된 메타데이터는 모든 컨트롤러가 강제 종료되어도 남으며, 많이 뒤처진 컨트롤러는 스냅샷을 페치합니다.</translation>
     </message>
   </context>
@@ -389,7 +389,7 @@
       <translation>브로커 1이 한 번 더 중지됩니다. 브로커 {leader}이(가) 에포크 {last}의 리더가 됩니다</translation>
     </message>
     <message>
-      <source>looking up an empty leader epoch returns epoch {first} with end offset 2, even after broker {leader} appends new records</source>
+      <source>a lookup of a leader epoch without records returns epoch {first} and end offset 2, even after broker {leader} appends new records</source>
       <translation>그 사이의 에포크를 물으면, 브로커 {leader}이(가) 쓰기 전에도 후에도 에포크 {first}이(가) 2에서 끝났다고 응답합니다</translation>
     </message>
     <message>
@@ -401,7 +401,7 @@
       <translation>브로커 1이 일시 정지되지만 아직 ISR에 있습니다. 브로커 2는 브로커 1에 없는 레코드 2개를 받습니다</translation>
     </message>
     <message>
-      <source>a fetch on behalf of broker 1 diverges from the log (offset 7, epoch {before}), so the leader requests truncation to offset 2 and keeps the high watermark at 5</source>
+      <source>broker 1 sends a fetch (offset 7, epoch {before}) that does not match the leader's log, so the leader tells it to truncate to offset 2 and keeps the high watermark at 5</source>
       <translation>브로커 1의 이름으로 에포크 {before}의 오프셋 7을 페치하면 2까지 잘라내라는 응답을 받습니다. 하이 워터마크는 5에 머뭅니다</translation>
     </message>
     <message>
@@ -437,7 +437,7 @@
       <translation>링크가 복구되면 브로커 3은 현재 에포크로 ISR에 들어옵니다</translation>
     </message>
     <message>
-      <source>A follower restarts with an old high watermark, and the leader dies</source>
+      <source>A follower restarts with a stale high watermark, and then the leader fails</source>
       <translation>팔로워가 오래된 하이 워터마크로 재시작하고, 리더가 다운됨</translation>
     </message>
     <message>
@@ -591,7 +591,7 @@
       <translation>다른 프로듀서가 같은 transactional.id로 시작한 뒤에 프로듀서가 돌아옴</translation>
     </message>
     <message>
-      <source>The old producer is fenced: nothing that it sends is appended or committed.</source>
+      <source>The old producer is fenced: its writes and commits are rejected.</source>
       <translation>돌아온 프로듀서는 펜싱됩니다. 이 프로듀서가 보내는 것은 추가되지도 커밋되지도 않습니다.</translation>
     </message>
     <message>

@@ -114,7 +114,7 @@
       <translation>서브 토폴로지 {id}</translation>
     </message>
     <message>
-      <source>The classic protocol does not report processors. Kafka 4.4 and later clients report them with group.protocol=streams.</source>
+      <source>Processors cannot be shown because the classic protocol does not report them. Use a Kafka 4.4 or later client with group.protocol=streams.</source>
       <translation>classic 프로토콜에서는 프로세서를 알 수 없습니다. group.protocol=streams를 쓰면 Kafka 4.4 이상의 클라이언트가 프로세서를 전송합니다.</translation>
     </message>
     <message>
@@ -122,7 +122,7 @@
       <translation>토폴로지의 프로세서가 {count}개를 넘어 그리지 않습니다.</translation>
     </message>
     <message>
-      <source>No processors have been reported to the coordinator. This requires Kafka 4.4 or later clients.</source>
+      <source>The application has not reported its processors to the coordinator. Only Kafka 4.4 and later clients report them.</source>
       <translation>코디네이터에 프로세서 정보가 없습니다. Kafka 4.4 이상의 클라이언트가 이를 전송합니다.</translation>
     </message>
     <message numerus="yes">

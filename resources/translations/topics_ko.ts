@@ -35,7 +35,7 @@
       <translation>컴팩션할 차례입니다. {total} 중 {dirty}이(가) 더티 상태입니다. 클리너는 {span}마다 확인합니다(log.cleaner.backoff.ms).</translation>
     </message>
     <message>
-      <source>Everything is compacted.</source>
+      <source>The log is fully compacted.</source>
       <translation>모두 컴팩션되었습니다.</translation>
     </message>
     <message>
@@ -43,7 +43,7 @@
       <translation>로그가 비어 있습니다.</translation>
     </message>
     <message>
-      <source>The active segment is never cleaned. It has reached its maximum age and will roll when the next record arrives.</source>
+      <source>The active segment is never cleaned. This segment has reached its maximum age and will roll when the next record arrives.</source>
       <translation>활성 세그먼트는 정리되지 않습니다. 충분히 오래되었으므로 다음 레코드가 도착하면 교체됩니다.</translation>
     </message>
     <message>
@@ -230,7 +230,7 @@
       <translation>{topic} 토픽은 내부 토픽입니다.</translation>
     </message>
     <message>
-      <source>Each partition is led by its preferred leader.</source>
+      <source>All partitions are already led by their preferred replicas.</source>
       <translation>모든 파티션의 리더가 선호 리더입니다.</translation>
     </message>
     <message>
@@ -267,13 +267,13 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have no leader: writes to them are blocked.</source>
+      <source>{n} partitions have no leader, so writes to them are blocked.</source>
       <translation>
         <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.</source>
+      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.</source>
       <translation>
         <numerusform>파티션 {n}개의 동기화된 복제본이 min.insync.replicas보다 적어 acks=all 쓰기가 실패합니다.</numerusform>
       </translation>
@@ -285,7 +285,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions are under-replicated: reads and writes continue.</source>
+      <source>{n} partitions are under-replicated, but reads and writes continue.</source>
       <translation>
         <numerusform>파티션 {n}개가 복제 부족 상태이지만 읽기와 쓰기는 계속됩니다.</numerusform>
       </translation>
@@ -314,7 +314,7 @@
       <translation>선호 리더 선출</translation>
     </message>
     <message>
-      <source>Makes the first replica of each partition its leader, if it is in sync.</source>
+      <source>Elects the first replica of each partition as leader, if that replica is in sync.</source>
       <translation>각 파티션의 첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
     </message>
     <message>
@@ -326,7 +326,7 @@
       <translation>선호 리더 선출</translation>
     </message>
     <message>
-      <source>Makes the first replica the leader, if it is in sync.</source>
+      <source>Elects the first replica as leader, if that replica is in sync.</source>
       <translation>첫 번째 복제본이 동기화되어 있으면 리더로 만듭니다.</translation>
     </message>
     <message>
@@ -358,7 +358,7 @@
       <translation>재할당 취소</translation>
     </message>
     <message>
-      <source>Removes the replicas that were being added, and keeps those that were being removed.</source>
+      <source>Restores the original replicas and removes any replicas that were being added.</source>
       <translation>추가 중이던 복제본은 제거하고 제거 중이던 복제본은 유지합니다.</translation>
     </message>
     <message>
@@ -522,7 +522,7 @@
       <translation>브로커 하나에는 복제본을 하나만 둘 수 있습니다.</translation>
     </message>
     <message>
-      <source>This is already the current replica assignment.</source>
+      <source>The partition already has this replica assignment.</source>
       <translation>현재 복제본 할당과 같습니다.</translation>
     </message>
   </context>
@@ -680,7 +680,7 @@
       <translation>브로커 {broker}(으)로 이동…</translation>
     </message>
     <message>
-      <source>Make it the preferred leader…</source>
+      <source>Set as preferred leader…</source>
       <translation>선호 리더로 지정…</translation>
     </message>
     <message>
@@ -748,7 +748,7 @@
       <translation>레코드</translation>
     </message>
     <message>
-      <source>Committed records, including transaction markers. ≤ means that compaction may have removed some.</source>
+      <source>Number of committed records, including transaction markers. ≤ indicates an upper bound, because compaction may have removed some records.</source>
       <translation>커밋된 레코드 수이며 트랜잭션 마커를 포함합니다. ≤: 컴팩션이 일부를 제거했을 수 있습니다.</translation>
     </message>
     <message>
@@ -827,7 +827,7 @@
       <translation>삭제 시점</translation>
     </message>
     <message>
-      <source>When the segment will be deleted and which config applies, or why it is kept</source>
+      <source>When the segment will be deleted and by which config, or the reason why it is retained</source>
       <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
     </message>
     <message>
@@ -947,8 +947,8 @@
       <translation>설정(&amp;C)</translation>
     </message>
     <message>
-      <source>Survives the loss of {survives}.</source>
-      <translation>{survives}개를 잃어도 유지됩니다.</translation>
+      <source>Replica failures tolerated without data loss: {survives}.</source>
+      <translation>데이터 유실 없이 견딜 수 있는 복제본 장애 수: {survives}.</translation>
     </message>
     <message>
       <source>With a single replica, losing one broker means losing data.</source>

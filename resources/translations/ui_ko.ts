@@ -80,7 +80,7 @@
   <context>
     <name>kafkalab/ui/bridge/replica_logs.py</name>
     <message>
-      <source>Replica files can only be read in a cluster that KafkaLab runs.</source>
+      <source>Replica files can only be read in a cluster managed by KafkaLab.</source>
       <translation>복제본의 파일은 KafkaLab이 실행하는 클러스터에서만 읽을 수 있습니다.</translation>
     </message>
   </context>
@@ -102,19 +102,19 @@
       <translation>{line}번째 줄이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
     </message>
     <message>
-      <source>it was written by a newer version of KafkaLab (format {version})</source>
+      <source>the file was written by a newer version of KafkaLab (format {version})</source>
       <translation>더 새로운 KafkaLab이 형식 {version}(으)로 쓴 파일입니다</translation>
     </message>
     <message>
-      <source>it is corrupt; fix or move the file</source>
+      <source>the file is corrupt; fix it or move it elsewhere</source>
       <translation>파일이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
     </message>
     <message>
-      <source>another window is writing to it</source>
+      <source>another window is writing to the file</source>
       <translation>다른 창이 파일을 쓰고 있습니다</translation>
     </message>
     <message>
-      <source>its directory is not writable</source>
+      <source>the directory is not writable</source>
       <translation>디렉터리에 쓸 수 없습니다</translation>
     </message>
     <message>
@@ -442,7 +442,7 @@
       <translation>ISR 참여</translation>
     </message>
     <message>
-      <source>the broker is isolated and unaware that it lost leadership, so clients with stale metadata still read from it and write to it</source>
+      <source>the broker is isolated and has not detected that it lost leadership, so it still serves clients that have stale metadata</source>
       <translation>격리되어 리더 자격을 잃은 것을 모릅니다. 이전 메타데이터를 가진 클라이언트는 여전히 여기에서 읽고 씁니다</translation>
     </message>
     <message>
@@ -765,7 +765,7 @@
       <translation>하이 워터마크</translation>
     </message>
     <message>
-      <source>log end of {id}</source>
+      <source>log end on broker {id}</source>
       <translation>{id}의 로그 끝</translation>
     </message>
     <message>
@@ -877,7 +877,7 @@
       <translation>마지막으로 알려진 리더</translation>
     </message>
     <message>
-      <source>no other replica is known to have as many records</source>
+      <source>no other replica is known to have more records</source>
       <translation>이만큼의 레코드를 가진 것으로 알려진 다른 복제본이 없음</translation>
     </message>
     <message>
@@ -1067,7 +1067,7 @@
       <translation>{transactional_id}, {span} 동안 진행 중</translation>
     </message>
     <message>
-      <source>The coordinator ended the transaction, but this partition has no marker. Run kafka-transactions abort to write one.</source>
+      <source>The coordinator ended the transaction, but this partition has no marker. Run kafka-transactions abort to write an abort marker.</source>
       <translation>코디네이터는 트랜잭션을 끝냈지만 이 파티션에는 마커가 없습니다. kafka-transactions abort로 마커를 쓸 수 있습니다.</translation>
     </message>
     <message>
@@ -1156,7 +1156,7 @@
       <translation>컨트롤러 에포크</translation>
     </message>
     <message>
-      <source>This controller is unaware that it was replaced. ZooKeeper and the brokers reject its requests because its epoch is stale.</source>
+      <source>This controller has not detected that it was replaced. ZooKeeper and the brokers reject its requests because its epoch is stale.</source>
       <translation>교체되었다는 것을 모릅니다. 이전 에포크로 보내는 요청은 주키퍼와 브로커가 거부합니다.</translation>
     </message>
     <message>
@@ -1262,7 +1262,7 @@
       </translation>
     </message>
     <message>
-      <source>{metric}: the change since the previous push</source>
+      <source>{metric}: change since the previous report from the client</source>
       <translation>{metric}: 이전 보고 이후의 변화량</translation>
     </message>
   </context>
@@ -1433,7 +1433,7 @@
   <context>
     <name>kafkalab/ui/model/connecting.py</name>
     <message>
-      <source>▲ Any machine that can reach this one can connect, without authentication or encryption.</source>
+      <source>▲ Anyone with network access to this machine can connect without authentication or encryption.</source>
       <translation>▲ 이 컴퓨터에 접근할 수 있는 모든 컴퓨터가 인증과 암호화 없이 연결할 수 있습니다.</translation>
     </message>
     <message>
@@ -1445,7 +1445,7 @@
       <translation>이 컴퓨터</translation>
     </message>
     <message>
-      <source>Any client, in any language.</source>
+      <source>Works with any Kafka client, in any programming language.</source>
       <translation>어떤 언어의 클라이언트든 연결할 수 있습니다.</translation>
     </message>
     <message>
@@ -1493,11 +1493,11 @@
       <translation>주소 없음</translation>
     </message>
     <message>
-      <source>{note} This machine is not on a network.</source>
+      <source>{note} This machine is not connected to a network.</source>
       <translation>{note} 이 컴퓨터는 네트워크에 연결되어 있지 않습니다.</translation>
     </message>
     <message>
-      <source>{note} Start with:</source>
+      <source>{note} To allow these clients, start KafkaLab with:</source>
       <translation>{note} 다음 명령으로 시작하세요:</translation>
     </message>
     <message>
@@ -1746,11 +1746,11 @@
       </translation>
     </message>
     <message>
-      <source>writes resumed +{first} to +{last}</source>
+      <source>writes resumed after {first} to {last}</source>
       <translation>쓰기 재개 +{first} ~ +{last}</translation>
     </message>
     <message>
-      <source>writes resumed +{first}</source>
+      <source>writes resumed after {first}</source>
       <translation>쓰기 재개 +{first}</translation>
     </message>
   </context>
@@ -2095,7 +2095,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>Degraded · acks=all blocked, {n} links cut</source>
+      <source>Degraded · acks=all blocked, {n} links down</source>
       <translation>
         <numerusform>저하됨 · acks=all 대기, 링크 {n}개 차단</numerusform>
       </translation>
@@ -2117,7 +2117,7 @@
       <translation>저하됨 · 노드 {count}개 오프라인</translation>
     </message>
     <message numerus="yes">
-      <source>Degraded · {n} links cut</source>
+      <source>Degraded · {n} network links down</source>
       <translation>
         <numerusform>저하됨 · 링크 {n}개 차단</numerusform>
       </translation>
@@ -2226,11 +2226,11 @@
       <translation>주키퍼에 리더가 없습니다.</translation>
     </message>
     <message>
-      <source>Broker {id} holds /controller until its session expires.</source>
+      <source>Broker {id} owns the /controller znode until its session expires.</source>
       <translation>브로커 {id}의 세션이 만료될 때까지 /controller가 남아 있습니다.</translation>
     </message>
     <message>
-      <source>No broker can become the controller while /controller exists.</source>
+      <source>No broker can become the controller while the /controller znode exists.</source>
       <translation>/controller가 있는 동안에는 어떤 브로커도 컨트롤러가 될 수 없습니다.</translation>
     </message>
     <message>
@@ -2260,19 +2260,19 @@
       <translation>온라인 상태인 브로커가 없어 읽거나 쓸 수 없습니다.</translation>
     </message>
     <message numerus="yes">
-      <source>Brokers {ids} were elected leaders but have not taken over yet. Writes to their partitions are blocked.</source>
+      <source>Brokers {ids} were elected leaders but have not started serving requests yet. Writes to their partitions are blocked.</source>
       <translation>
         <numerusform>브로커 {ids}이(가) 선출되었지만 아직 리더 역할을 하지 않습니다: 해당 파티션에 대한 쓰기가 대기합니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have no leader: writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.</source>
+      <source>{n} partitions have no leader, so writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.</source>
       <translation>
         <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다. 다른 파티션의 acks=all 쓰기도 ISR이 줄어들 때까지 대기합니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have no leader: writes to them are blocked.</source>
+      <source>{n} partitions have no leader, so writes to them are blocked.</source>
       <translation>
         <numerusform>파티션 {n}개에 리더가 없어 쓰기가 대기합니다.</numerusform>
       </translation>
@@ -2284,7 +2284,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.</source>
+      <source>{n} partitions have fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.</source>
       <translation>
         <numerusform>파티션 {n}개의 동기화된 복제본이 min.insync.replicas보다 적어 acks=all 쓰기가 실패합니다.</numerusform>
       </translation>
@@ -2308,7 +2308,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions are under-replicated: reads and writes continue.</source>
+      <source>{n} partitions are under-replicated, but reads and writes continue.</source>
       <translation>
         <numerusform>파티션 {n}개가 복제 부족 상태이지만 읽기와 쓰기는 계속됩니다.</numerusform>
       </translation>
@@ -2322,11 +2322,11 @@
       <translation>모든 파티션에 리더가 있고 복제본도 모두 동기화되어 있습니다.</translation>
     </message>
     <message>
-      <source>Every partition has a leader: writes continue.</source>
+      <source>Every partition has a leader, so writes can continue.</source>
       <translation>모든 파티션에 리더가 있어 쓰기는 계속됩니다.</translation>
     </message>
     <message>
-      <source>New leaders were elected after {span}: writes can continue.</source>
+      <source>New leaders were elected after {span}, so writes can continue.</source>
       <translation>{span} 만에 새 리더가 선출되어 계속 쓸 수 있습니다.</translation>
     </message>
     <message>
@@ -2334,7 +2334,7 @@
       <translation>{span} 만에 새 리더가 선출되고 {last} 만에 쓰기가 재개되었습니다.</translation>
     </message>
     <message>
-      <source>New leaders were elected after {span}; {first_client} resumed writing after {first} (to all its partitions after {last}).</source>
+      <source>New leaders were elected after {span}. {first_client} resumed writing to its first partition after {first}, and to all partitions after {last}.</source>
       <translation>{span} 만에 새 리더가 선출되었습니다. {first_client}의 쓰기는 {first}, 마지막 파티션에서는 {last} 만에 재개되었습니다.</translation>
     </message>
     <message>
@@ -2342,7 +2342,7 @@
       <translation>클라이언트</translation>
     </message>
     <message>
-      <source>New leaders were elected after {span}; the first client resumed writing after {first}, and the last ({last_client}) after {last}.</source>
+      <source>New leaders were elected after {span}. The first client resumed writing after {first}, and the last client ({last_client}) resumed after {last}.</source>
       <translation>{span} 만에 새 리더가 선출되었습니다. 첫 클라이언트는 {first}, 마지막({last_client})은 {last} 만에 쓰기를 재개했습니다.</translation>
     </message>
     <message>
@@ -2350,7 +2350,7 @@
       <translation>이름 없음</translation>
     </message>
     <message numerus="yes">
-      <source>{nodes} are unaware that their partitions have new leaders and still serve clients with stale metadata. Writes to them without acks=all will be lost.</source>
+      <source>{nodes} have not detected that their partitions have new leaders and still serve clients with stale metadata. Writes to them without acks=all will be lost.</source>
       <translation>
         <numerusform>파티션의 리더가 바뀌었습니다. {nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답하며, acks=all이 아닌 쓰기는 유실됩니다.</numerusform>
       </translation>
@@ -2362,7 +2362,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{nodes} are unaware of this and still serve clients with stale metadata.</source>
+      <source>{nodes} have not detected the loss of leadership and still serve clients with stale metadata.</source>
       <translation>
         <numerusform>{nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답합니다.</numerusform>
       </translation>
@@ -2444,7 +2444,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{n} links are cut.</source>
+      <source>{n} network links are down.</source>
       <translation>
         <numerusform>링크 {n}개가 차단되었습니다.</numerusform>
       </translation>
@@ -2455,7 +2455,7 @@
       <translation>다른 {count}곳</translation>
     </message>
     <message>
-      <source>{target} receives no traffic from {source}.</source>
+      <source>{target} is not receiving traffic from {source}.</source>
       <translation>{target}은(는) {source}(으)로부터 아무것도 받지 못합니다.</translation>
     </message>
     <message>
@@ -2486,13 +2486,13 @@
   <context>
     <name>kafkalab/ui/model/diagnoses/outlook.py</name>
     <message numerus="yes">
-      <source>Brokers {ids} still act as the leader: clients with stale metadata write to them, and those records will be truncated.</source>
+      <source>Brokers {ids} still act as the leader. Clients with stale metadata write to them, and those records will be truncated.</source>
       <translation>
         <numerusform>브로커 {ids}이(가) 아직 리더처럼 동작합니다. 이전 메타데이터를 가진 클라이언트가 여기에 쓴 레코드는 잘려 나갑니다.</numerusform>
       </translation>
     </message>
     <message numerus="yes">
-      <source>Brokers {ids} still act as the leader: clients with stale metadata write to them.</source>
+      <source>Brokers {ids} still act as the leader. Clients with stale metadata write to them.</source>
       <translation>
         <numerusform>브로커 {ids}이(가) 아직 리더처럼 동작하여 이전 메타데이터를 가진 클라이언트가 여기에 씁니다.</numerusform>
       </translation>
@@ -2506,7 +2506,7 @@
       <translation>불가: {leader}에 연결할 수 없음</translation>
     </message>
     <message>
-      <source>Clients cannot reach broker {id}, which is still the leader. They time out and retry until the link is healed.</source>
+      <source>Clients cannot reach broker {id}, which is still the leader. Their requests time out and are retried until the link is healed.</source>
       <translation>아직 리더인 브로커 {id}과(와) 클라이언트 사이가 차단되었습니다. 링크가 복구될 때까지 시간 초과와 재시도가 반복됩니다.</translation>
     </message>
     <message>
@@ -2527,7 +2527,7 @@
       <translation>불가: 동기화 {in_sync} &lt; {needed}</translation>
     </message>
     <message numerus="yes">
-      <source>acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replicas are in sync. Until then the high watermark stays at {frozen}, and consumers see nothing newer.</source>
+      <source>acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replicas are in sync. Until then the high watermark stays at {frozen}, and consumers cannot read newer records.</source>
       <translation>
         <numerusform>복제본 {n}개가 동기화될 때까지 acks=all은 NOT_ENOUGH_REPLICAS (19)로 실패합니다. 그동안 하이 워터마크는 {frozen}에 머물고 컨슈머는 새 레코드를 볼 수 없습니다.</numerusform>
       </translation>
@@ -2599,7 +2599,7 @@
       <translation>격리된 {leader}에서 대기</translation>
     </message>
     <message>
-      <source>Broker {id} was elected leader but has not taken over yet. Clients retry until it does.</source>
+      <source>Broker {id} was elected leader but has not started serving requests yet. Clients keep retrying until the broker is ready.</source>
       <translation>컨트롤러가 브로커 {id}을(를) 선출했지만 아직 리더 역할을 하지 않습니다. 클라이언트는 그때까지 재시도합니다.</translation>
     </message>
     <message>
@@ -2615,7 +2615,7 @@
       <translation>커밋된 레코드를 모두 가진 ELR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
-      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or there is an unclean election.</source>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or an unclean election is run.</source>
       <translation>마지막 리더인 {broker}이(가) 복귀하거나 언클린 선출이 있을 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
@@ -2715,7 +2715,7 @@
       <translation>{size} 더 쓴 후</translation>
     </message>
     <message>
-      <source>retention.bytes={limit}: deleted when newer segments hold {size}.</source>
+      <source>retention.bytes={limit}: the segment is deleted when the newer segments total {size}.</source>
       <translation>retention.bytes={limit}: 이후 세그먼트가 {size}에 이르면 삭제됩니다.</translation>
     </message>
     <message>
@@ -2723,7 +2723,7 @@
       <translation>{span} 후</translation>
     </message>
     <message>
-      <source>retention.ms={limit}: deleted {span} after its newest record ({time}).</source>
+      <source>retention.ms={limit}: the segment is deleted {span} after the timestamp of its newest record ({time}).</source>
       <translation>retention.ms={limit}: 최신 레코드({time})로부터 {span} 후 삭제됩니다.</translation>
     </message>
     <message>
@@ -2755,7 +2755,7 @@
       <translation>{span} 동안(retention.ms), {size}까지(retention.bytes) 보존</translation>
     </message>
     <message>
-      <source>Receives new records. Rolled at {size} (segment.bytes) or {span} after its first record (segment.ms).</source>
+      <source>New records are appended to this segment. It rolls when it reaches {size} (segment.bytes), or {span} after its first record (segment.ms).</source>
       <translation>새 레코드를 받습니다. {size}에 이르거나(segment.bytes) 첫 레코드로부터 {span} 후에(segment.ms) 교체됩니다.</translation>
     </message>
     <message>
@@ -2804,7 +2804,7 @@
       <translation>유실</translation>
     </message>
     <message>
-      <source>Acknowledged, but missing from the current leader's log.</source>
+      <source>These records were acknowledged but are missing from the current leader's log.</source>
       <translation>확인 응답을 받았지만 현재 리더의 로그에 없습니다.</translation>
     </message>
     <message>
@@ -2812,7 +2812,7 @@
       <translation>중복</translation>
     </message>
     <message>
-      <source>Appended again after a lost response or an error.</source>
+      <source>Written again by a retry after a lost response or an error.</source>
       <translation>응답 유실이나 오류 뒤에 다시 추가되었습니다.</translation>
     </message>
     <message>
@@ -2820,7 +2820,7 @@
       <translation>순서 바뀜</translation>
     </message>
     <message>
-      <source>Appended after a batch that was sent later.</source>
+      <source>Written out of order, after a batch that was sent later.</source>
       <translation>나중에 전송된 배치 뒤에 추가되었습니다.</translation>
     </message>
     <message>
@@ -2854,7 +2854,7 @@
       <translation>거부됨</translation>
     </message>
     <message>
-      <source>A broker returned an error, and no retry has written these records.</source>
+      <source>A broker returned an error, and the records have not been written by a retry.</source>
       <translation>브로커가 오류를 반환했고, 재시도로도 기록되지 않은 레코드입니다.</translation>
     </message>
     <message>
@@ -2874,7 +2874,7 @@
       <translation>acks=0이면 확인 응답이 없으므로 그 레코드는 유실로 집계되지 않습니다.</translation>
     </message>
     <message>
-      <source>A leader's process exited before it had reported all its activity.</source>
+      <source>A leader's process exited before it had reported all activity, so some events may be missing.</source>
       <translation>리더의 프로세스가 모두 보고하기 전에 종료되었습니다.</translation>
     </message>
     <message>
@@ -2890,11 +2890,11 @@
       <translation>여러 그룹의 컨슈머가 같은 클라이언트 ID를 쓰며, 페치에는 그룹 이름이 없습니다.</translation>
     </message>
     <message>
-      <source>Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated them.</source>
+      <source>Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated those records.</source>
       <translation>브로커 {old}이(가) acks=1로 받았고, 브로커 {new}이(가) 이를 복제하기 전에 선출되었습니다.</translation>
     </message>
     <message>
-      <source>Broker {old} acknowledged the records, but broker {new} was elected leader without them.</source>
+      <source>Broker {old} acknowledged the records, but broker {new} did not have them when it was elected leader.</source>
       <translation>브로커 {old}이(가) 확인 응답했지만, 이를 갖지 않은 브로커 {new}이(가) 선출되었습니다.</translation>
     </message>
     <message>
@@ -3017,7 +3017,7 @@
       <translation>{seconds}초</translation>
     </message>
     <message>
-      <source>held by {client} for another {time}</source>
+      <source>locked by {client} for another {time}</source>
       <translation>{client} 보유 중, {time} 남음</translation>
     </message>
   </context>
@@ -3069,7 +3069,7 @@
       <translation>아직 커밋되지 않음</translation>
     </message>
     <message>
-      <source>as last reported</source>
+      <source>last known state</source>
       <translation>마지막으로 보고된 상태</translation>
     </message>
     <message>
@@ -3300,7 +3300,7 @@
   <context>
     <name>kafkalab/ui/model/state/client_access.py</name>
     <message numerus="yes">
-      <source>{n} times for a total of {total} (latest quota: {quota})</source>
+      <source>{n} times for {total} in total (latest quota: {quota})</source>
       <translation>
         <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
       </translation>
@@ -3465,7 +3465,7 @@
       <translation>링크 {count}개 복구됨</translation>
     </message>
     <message>
-      <source>clock of {name} {seconds:+g} s</source>
+      <source>clock on {name} {seconds:+g} s</source>
       <translation>{name} 시계 {seconds:+g}초</translation>
     </message>
   </context>
@@ -3482,7 +3482,7 @@
       </translation>
     </message>
     <message>
-      <source>{name} is no longer the coordinator of {group_id}, but still reports it as {new_state} in generation {generation}</source>
+      <source>{name} is no longer the coordinator of {group_id}, but still reports the group as {new_state} in generation {generation}</source>
       <translation>{name}은(는) 더 이상 코디네이터가 아니지만 {group_id} 그룹을 {new_state}, 세대 {generation}(으)로 인식함</translation>
     </message>
     <message>
@@ -3558,7 +3558,7 @@
   <context>
     <name>kafkalab/ui/model/timeline/partitions.py</name>
     <message>
-      <source>topics {names}, requested by clients, cannot be created</source>
+      <source>topics {names} were requested by clients but cannot be created</source>
       <translation>클라이언트가 요청한 {names} 토픽을 생성할 수 없음</translation>
     </message>
     <message>
@@ -3592,7 +3592,7 @@
       </translation>
     </message>
     <message>
-      <source>same cause · {count}</source>
+      <source>{count} with the same cause</source>
       <translation>같은 원인 · {count}</translation>
     </message>
     <message>
@@ -3921,7 +3921,7 @@
       <translation>키보드 단축키</translation>
     </message>
     <message>
-      <source>Copies the selected row, or the details of the selection</source>
+      <source>Copies the selected row or the details of the selected item</source>
       <translation>선택한 행 또는 선택한 항목의 정보를 복사합니다</translation>
     </message>
     <message>
@@ -3941,7 +3941,7 @@
       <translation>부트스트랩 주소를 아직 알 수 없습니다.</translation>
     </message>
     <message>
-      <source>The previous step is still in progress.</source>
+      <source>The previous undo or redo is still in progress.</source>
       <translation>이전 단계가 아직 진행 중입니다.</translation>
     </message>
     <message>
@@ -4106,7 +4106,7 @@
       <translation>끌어다 놓은 항목을 읽을 수 없습니다: {error}</translation>
     </message>
     <message>
-      <source>KafkaLab cannot open {file}. Drag and drop supports: {uses}</source>
+      <source>KafkaLab cannot open {file}. Supported drag-and-drop actions: {uses}</source>
       <translation>{file} 파일은 사용할 수 없습니다. 끌어다 놓기로 할 수 있는 일: {uses}</translation>
     </message>
   </context>
@@ -4184,7 +4184,7 @@
       <translation>나가면 클러스터가 중지되고 클라이언트의 연결이 끊어집니다. 레코드는 유지됩니다.</translation>
     </message>
     <message>
-      <source>Leaving stops these clients. Their settings are kept.</source>
+      <source>If you leave, these clients will be stopped. Their settings are kept.</source>
       <translation>나가면 이 클라이언트들이 중지됩니다. 설정은 유지됩니다.</translation>
     </message>
     <message>
@@ -4234,7 +4234,7 @@
       <translation>뒤로</translation>
     </message>
     <message>
-      <source>There is no earlier selection.</source>
+      <source>There is no previous page in the history.</source>
       <translation>이전 선택이 없습니다.</translation>
     </message>
     <message>
@@ -4242,7 +4242,7 @@
       <translation>앞으로</translation>
     </message>
     <message>
-      <source>There is no later selection.</source>
+      <source>There is no next page in the history.</source>
       <translation>다음 선택이 없습니다.</translation>
     </message>
     <message>
@@ -4320,7 +4320,7 @@
   <context>
     <name>kafkalab/ui/shell/frame/sidebar.py</name>
     <message>
-      <source>Matches names of topics, partitions, applications and groups: orders, orders-12, billing</source>
+      <source>Filter topics, partitions, applications and groups by name, for example orders, orders-12 or billing</source>
       <translation>토픽, 파티션, 애플리케이션, 그룹 이름으로 검색합니다: orders, orders-12, billing</translation>
     </message>
   </context>
@@ -4346,7 +4346,7 @@
       <translation>따라가기</translation>
     </message>
     <message>
-      <source>Keeps the newest row in view. Scrolling up turns it off.</source>
+      <source>Keeps the newest row in view. Scroll up to stop following.</source>
       <translation>최신 행을 계속 보여 줍니다. 위로 스크롤하면 꺼집니다.</translation>
     </message>
     <message>
@@ -4462,7 +4462,7 @@
       <translation>전체 로그</translation>
     </message>
     <message>
-      <source>Offsets from the beginning of the log</source>
+      <source>Shows the log from its first offset</source>
       <translation>로그 처음부터의 오프셋</translation>
     </message>
     <message>
@@ -4633,7 +4633,7 @@
       <translation>시작 중…</translation>
     </message>
     <message>
-      <source>Bootstrap address {address}: copy</source>
+      <source>Copy bootstrap address {address}</source>
       <translation>부트스트랩 주소 {address}: 복사</translation>
     </message>
     <message>
@@ -4767,7 +4767,7 @@
   <context>
     <name>kafkalab/ui/shell/rewind/time_strip.py</name>
     <message>
-      <source>Events that arrived faster than the app could process them. Rates and offsets are never dropped.</source>
+      <source>These events were dropped because they arrived faster than the app could process them. Rates and offsets are not affected.</source>
       <translation>앱이 처리할 수 있는 것보다 빨리 도착한 이벤트입니다. 속도와 오프셋은 누락되지 않습니다.</translation>
     </message>
     <message>
@@ -4808,12 +4808,12 @@
       <translation>최근 원인: {cause}</translation>
     </message>
     <message>
-      <source>enable.idempotence=true prevents this.</source>
+      <source>Set enable.idempotence=true to prevent this.</source>
       <translation>enable.idempotence=true로 막을 수 있습니다.</translation>
     </message>
     <message>
-      <source>There may be more.</source>
-      <translation>더 있을 수 있습니다.</translation>
+      <source>The actual number may be higher.</source>
+      <translation>실제 개수는 더 많을 수 있습니다.</translation>
     </message>
     <message>
       <source>Dismiss</source>

@@ -147,7 +147,7 @@
       <translation>유휴 컨슈머</translation>
     </message>
     <message>
-      <source>Four members share three partitions, so one is idle. It takes over when another stops, or 10 s after a crash.</source>
+      <source>Four members share three partitions, so one is idle. The idle member takes over when another member stops, or 10 s after a member crashes.</source>
       <translation>멤버 네 개가 파티션 세 개를 나누므로 하나는 유휴 상태입니다. 다른 멤버가 중지되면 바로, 강제 종료되면 10초 뒤에 이어받습니다.</translation>
     </message>
     <message>
@@ -155,7 +155,7 @@
       <translation>작업 큐</translation>
     </message>
     <message>
-      <source>Six members of a share group consume from three partitions. The group's page shows which member holds which record. Crash a member, and the others get its records.</source>
+      <source>Six members of a share group consume from three partitions. The group's page shows which member holds which record. If a member crashes, its records are redelivered to the other members.</source>
       <translation>공유 그룹의 여섯 멤버가 파티션 세 개를 처리합니다. 그룹 페이지에서 어느 멤버가 어느 레코드를 보유하는지 볼 수 있습니다. 멤버 하나를 비정상 종료하면 다른 멤버가 그 레코드를 받습니다.</translation>
     </message>
     <message>
@@ -235,7 +235,7 @@
       <translation>키 개수</translation>
     </message>
     <message>
-      <source>All records go to this partition. With -1, the partitioner chooses.</source>
+      <source>The partition to send all records to (-1 = let the partitioner choose).</source>
       <translation>모든 레코드가 이 파티션으로 갑니다. -1이면 파티셔너가 고릅니다.</translation>
     </message>
     <message>
@@ -323,7 +323,7 @@
       <translation>그룹 ID가 같은 컨슈머끼리 파티션을 나눕니다.</translation>
     </message>
     <message>
-      <source>Optional. Makes the member static: it keeps its partitions if it restarts within the session timeout.</source>
+      <source>Optional. Enables static membership, so the consumer keeps its partitions if it restarts within the session timeout.</source>
       <translation>정적 멤버가 됩니다. 세션이 만료되기 전에 재시작하면 파티션을 유지합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
@@ -339,7 +339,7 @@
       <translation>코디네이터가 사용하는 할당 전략입니다.</translation>
     </message>
     <message>
-      <source>A crashed member keeps its partitions for this long.</source>
+      <source>How long a crashed member keeps its partitions before they are reassigned.</source>
       <translation>강제 종료된 멤버는 이 시간 동안 파티션을 유지합니다.</translation>
     </message>
     <message>
@@ -355,7 +355,7 @@
       <translation>레코드당 처리 시간(ms)</translation>
     </message>
     <message>
-      <source>read_committed skips aborted transactions and waits for open ones.</source>
+      <source>read_committed skips aborted transactions and waits for open transactions to complete.</source>
       <translation>read_committed는 중단된 트랜잭션을 건너뛰고 진행 중인 트랜잭션을 기다립니다.</translation>
     </message>
     <message>
@@ -383,7 +383,7 @@
       <translation>실패 시 동작</translation>
     </message>
     <message>
-      <source>Between records, the consumer renews its locks if half of the lock duration has passed.</source>
+      <source>The consumer renews its locks between records once half of the lock duration has passed.</source>
       <translation>잠금 시간의 절반이 지났으면 레코드 사이에서 잠금을 갱신합니다.</translation>
     </message>
     <message>
@@ -506,11 +506,11 @@
       <translation>표시 가능한 문자로 249자 이내의 이름을 입력하세요.</translation>
     </message>
     <message>
-      <source>Idempotence needs {condition}. Change this, or set enable.idempotence to false.</source>
+      <source>Idempotence requires {condition}. Change this setting, or set enable.idempotence to false.</source>
       <translation>멱등성에는 {condition} 조건이 필요합니다. 이 값을 바꾸거나 enable.idempotence를 false로 설정하세요.</translation>
     </message>
     <message>
-      <source>Transactions need {condition}.</source>
+      <source>Transactions require {condition}.</source>
       <translation>트랜잭션에는 {condition} 설정이 필요합니다.</translation>
     </message>
     <message>
@@ -522,7 +522,7 @@
       <translation>클라이언트가 자신의 출력을 다시 읽게 됩니다. 다른 토픽을 선택하세요.</translation>
     </message>
     <message>
-      <source>Set this to false: an offset must not be committed before the record has been copied.</source>
+      <source>Auto-commit must be disabled so that an offset is not committed before its record has been copied.</source>
       <translation>false를 선택하세요. 복사본을 쓰기 전에 오프셋이 커밋되면 안 됩니다.</translation>
     </message>
     <message>

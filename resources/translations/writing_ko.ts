@@ -24,7 +24,7 @@
       <translation>예시 삽입</translation>
     </message>
     <message>
-      <source>Too large to edit here. It is sent unchanged, unless you type a replacement.</source>
+      <source>The content is too large to edit here. It is sent unchanged unless you type a replacement.</source>
       <translation>너무 커서 여기서 편집할 수 없습니다. 새 내용을 입력하지 않으면 그대로 전송됩니다.</translation>
     </message>
     <message>

@@ -117,7 +117,7 @@ def _detail_differences(shape: _Shape, peers: Sequence[_Shape]) -> Iterator[str]
         text = translatable("The record at offset {offset} has no “{key}” header, unlike the others.")
         yield text.format(offset=offset, key=name[:NAME_LENGTH_MAX])
     if len(value) >= max(LARGE_BYTES_MIN, *(LARGE_FACTOR * len(other.value or b"") for other in others)):
-        yield translatable("The record at offset {offset} has {size:,} bytes, far more than the others.").format(
+        yield translatable("The record at offset {offset} is {size:,} bytes, much larger than the other records.").format(
             offset=offset, size=len(value)
         )
 

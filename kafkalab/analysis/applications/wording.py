@@ -115,7 +115,7 @@ def _reading_lines(application: Application, reading: Reading, now_ms: float, *,
     if reading.is_shared:
         yield line(reading.topic, _fetched(reading), *_acknowledgements(application, reading))
     elif reading.is_ambiguous:
-        yield line(reading.topic, _fetched(reading), translatable("combined for several groups that share a client ID"))
+        yield line(reading.topic, _fetched(reading), translatable("combined total for several groups that share a client ID"))
     elif ungrouped is not None and ungrouped.is_ambiguous:
         yield line(reading.topic, _backlog(reading, used) or translatable("nothing committed"))
     elif len(used) == 1:

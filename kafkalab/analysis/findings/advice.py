@@ -29,7 +29,9 @@ _NOTES: Final = {
     ("enable.auto.commit", KAFKA_GO): translatable("ReadMessage commits automatically. After FetchMessage, call CommitMessages."),
     ("enable.auto.commit", JAVA): translatable("With a manual ack mode, Spring commits only after the listener calls acknowledge()."),
     ("enable.auto.commit", SARAMA): translatable("Only offsets that were marked with MarkMessage or MarkOffset are committed."),
-    ("enable.auto.commit", LIBRDKAFKA): translatable("With enable.auto.offset.store=false, auto-commit covers only the offsets you store."),
+    ("enable.auto.commit", LIBRDKAFKA): translatable(
+        "With enable.auto.offset.store=false, only the offsets that you store explicitly are auto-committed."
+    ),
     ("enable.auto.commit", KAFKAJS): translatable(
         "Without arguments, commitOffsetsIfNecessary() commits only if autoCommitInterval or autoCommitThreshold is set."
     ),
@@ -41,7 +43,7 @@ _WORKAROUNDS: Final = {
     "enable.idempotence": translatable(
         "{library} has no idempotent producer. Make the consumers tolerate duplicates, or use a library that supports idempotence."
     ),
-    "group.instance.id": translatable("Keep one consumer open and subscribe once. {library} does not support static membership."),
+    "group.instance.id": translatable("Keep one consumer open and subscribe only once. {library} does not support static membership."),
 }
 """Alternative advice for client libraries that have no equivalent of a Java client config."""
 

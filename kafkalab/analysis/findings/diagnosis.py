@@ -143,7 +143,7 @@ class ClientDiagnosis:
         if not finding.is_warning:
             del self.findings[key]
         elif not finding.is_over or text is not finding.text:
-            self._end(key, joined((text, translatable("This is resolved.")), " "))
+            self._end(key, joined((text, translatable("This problem has been resolved.")), " "))
 
     def end_silent(self) -> None:
         """Expire the findings that were not reported again in time."""
@@ -154,7 +154,7 @@ class ClientDiagnosis:
                 self._end(key, finding.text)
             else:
                 self._unresolved[key] = finding.text
-                self._end(key, joined((finding.text, translatable("This was the state when the client was last seen.")), " "))
+                self._end(key, joined((finding.text, translatable("This problem was still present when the client was last seen.")), " "))
         self._unresolved = {key: text for key, text in self._unresolved.items() if key in self.findings and self.findings[key].is_over}
 
     def _end(self, key: tuple[Client, str], text: str) -> None:

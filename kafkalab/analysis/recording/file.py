@@ -263,7 +263,9 @@ def _within_memory(path: Path, blocks: Iterable[Block]) -> Iterator[Block]:
     budget = MemoryBudget(path.stat().st_size)
     for block in blocks:
         if not budget.admits(block):
-            text = translatable("{path} cannot be opened: it would need too much memory for a file of its size. It may be damaged.")
+            text = translatable(
+                "{path} cannot be opened: loading it would use an unexpectedly large amount of memory. The file may be corrupt."
+            )
             raise RecordingError(text.format(path=path))
         yield block
 

@@ -90,7 +90,7 @@ class _BatchTreeBuilder:
         indexed = place.base_offset + entry.relative_offset
         skipped = place.position - entry.position
         way = (
-            say.tr("a lookup scans {size} from this file position to find the batch").format(size=say.size(skipped))
+            say.tr("a lookup scans {size} from this position in the file to reach the batch").format(size=say.size(skipped))
             if skipped
             else say.tr("this batch")
         )
@@ -98,7 +98,7 @@ class _BatchTreeBuilder:
             FieldNode(
                 "relative_offset",
                 str(entry.relative_offset),
-                say.tr("+ the segment's base offset = {offset}").format(offset=indexed),
+                say.tr("plus the segment's base offset = {offset}").format(offset=indexed),
                 at,
                 at + 4,
             ),

@@ -259,9 +259,9 @@ class _Facts:
         self._last_fetch()
         if entry.cause == "deleted":
             trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
-            text = say.tr("the log start offset moved past these records")
+            text = say.tr("the log start offset advanced past these records")
         elif entry.start_offset < entry.other.offset and self._tracer.trace(self._loss()):
-            text = say.tr("these records reuse the offsets of lost records that the group had already fetched")
+            text = say.tr("these records were written at offsets that the group had already fetched before the original records were lost")
         else:
             self._reset()
             text = (

@@ -215,7 +215,10 @@ class Tracer:
         elif event.step != "lost" and not self.trace(steps.ended) and steps.former is not None and steps.vacant is not None:
             self.missing(
                 steps.vacant.at_ms - 1,
-                self.say.tr("The /controller znode was deleted explicitly by a client or the controller. Its session had not ended."),
+                self.say.tr(
+                    "The /controller znode was deleted explicitly by a client or the controller. The controller's ZooKeeper session was "
+                    "still active."
+                ),
             )
 
     # --- partitions --------------------------------------------------------------------------------

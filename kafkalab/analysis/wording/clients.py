@@ -19,7 +19,7 @@ HANDSHAKE_CAUSES: Final[dict[str, str]] = {
     "certificate_not_yet_valid": translatable("certificate not valid yet"),
     "certificate_missing": translatable("no client certificate"),
     "certificate_refused": translatable("certificate rejected"),
-    "no_mapping_rule": translatable("no principal mapping rule"),
+    "no_mapping_rule": translatable("no matching principal mapping rule"),
     "tls_failed": translatable("TLS handshake failed"),
     "sasl_missing": translatable("unauthenticated request"),
     "sasl_unexpected": translatable("SASL to a non-SASL port"),

@@ -37,7 +37,7 @@ def _link_healed(event: ev.LinkHealed, say: Voice) -> Words:
 
 def _clock_jumped(event: ev.ClockJumped, say: Voice) -> Words:
     now = say.tr("now {offset}").format(offset=say.clock_offset(event.offset_seconds)) if event.offset_seconds else say.tr("now correct")
-    headline = say.tr("clock of {name} jumped by {seconds:+g} s").format(name=say.node(event.node), seconds=event.seconds)
+    headline = say.tr("clock on {name} shifted by {seconds:+g} s").format(name=say.node(event.node), seconds=event.seconds)
     return Words(headline, now, say.by(event.cause))
 
 

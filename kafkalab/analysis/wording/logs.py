@@ -33,7 +33,7 @@ def _damaged(event: ev.LogRecovered, say: Voice) -> Words:
 
 def _damage_detail(event: ev.LogRecovered, say: Voice) -> str:
     if event.zeroed_bytes:
-        return say.tr("{size} of zeros removed").format(size=say.size(event.zeroed_bytes))
+        return say.tr("{size} of zero bytes removed").format(size=say.size(event.zeroed_bytes))
     if not event.kept_files:
         recovery_point = event.log_end_offset + event.missing_offsets
         return say.tr("the log had been flushed up to offset {offset}").format(offset=say.number(recovery_point))
@@ -58,7 +58,7 @@ def _directory_failed(event: ev.LogDirectoryFailed, say: Voice) -> Words:
 
 
 def _replica_failed(event: ev.ReplicaFailed, say: Voice) -> Words:
-    text = say.tr("{node} cannot use its log files for {topic}-{partition}")
+    text = say.tr("{node} cannot access its log files for {topic}-{partition}")
     return Words(text.format(node=say.node(event.node_id), topic=event.topic, partition=event.partition), say.message(event.cause))
 
 
@@ -77,8 +77,8 @@ def _uncleanable(event: ev.LogUncleanable, say: Voice) -> Words:
 
 def _segments_deleted(event: ev.SegmentsDeleted, say: Voice) -> Words:
     headline = say.trn(
-        "{name} on {node}: {n} old segment deleted, log start {log_start_offset}",
-        "{name} on {node}: {n} old segments deleted, log start {log_start_offset}",
+        "{name} on {node}: {n} old segment deleted, log now starts at offset {log_start_offset}",
+        "{name} on {node}: {n} old segments deleted, log now starts at offset {log_start_offset}",
         event.count,
         name=f"{event.topic}-{event.partition}",
         node=say.node(event.node_id),

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words, id_
 _ELECTED: Final = {
     "isr": translatable("elected from the ISR"),
     "elr": translatable("elected from the ELR"),
-    "last known leader": translatable("last known leader, elected because no replica is known to have more records: {loss}"),
+    "last known leader": translatable("the last known leader was elected because no other replica is known to have more records: {loss}"),
     "unclean": translatable("unclean: {loss}"),
     "preferred": translatable("preferred replica"),
 }
@@ -27,7 +27,7 @@ def _created(event: ev.TopicCreated, say: Voice) -> Words:
 
 
 def _creation_failed(event: ev.TopicCreationFailed, say: Voice) -> Words:
-    headline = say.tr("topic {topic}, requested by a client, cannot be created").format(topic=event.topic)
+    headline = say.tr("topic {topic} was requested by a client but cannot be created").format(topic=event.topic)
     return Words(headline, event.error, say.message(event.cause))
 
 
@@ -82,7 +82,7 @@ def partition_changed(event: ev.PartitionChanged, say: Voice, *, gap: str = "", 
     if event.old_leader == event.new_leader:
         if isr:
             return Words(f"{name} {isr}", cause, eligible)
-        return Words(f"{name} {change(say.tr('eligible to lead {old} → {new}'), event.old_elr, event.new_elr) or epochs}", cause)
+        return Words(f"{name} {change(say.tr('eligible leader replicas {old} → {new}'), event.old_elr, event.new_elr) or epochs}", cause)
     text = (
         say.tr("{name} has no leader, {epochs}{isr}")
         if event.new_leader < 0

@@ -73,7 +73,7 @@ def election_stepped(event: zk.ControllerElectionStepped, say: Voice) -> Words:
             return Words(headline, say.tr("it was the first broker to create the /controller znode"))
         case "lost":
             winner = say.tr("{name} created the znode first").format(name=say.node(event.winner_id)) if event.winner_id >= 0 else ""
-            return Words(say.tr("{name} lost the race for /controller").format(name=name), winner)
+            return Words(say.tr("{name} lost the controller election").format(name=name), winner)
         case "read":
             znodes = say.trn("{n} znode", "{n} znodes", event.znodes)
             return Words(say.tr("{name} read the cluster state from ZooKeeper").format(name=name), znodes, partitions)

@@ -109,7 +109,7 @@ def _runs(batches: Iterable[Any], *, may_renew: bool) -> list[AcknowledgedRun]:
             raise ApiError(Errors.INVALID_REQUEST, f"Wrong number of acknowledge types ({len(kinds)}) for offsets {first} to {end - 1}.")
         for kind, same in groupby(kinds):
             if not 0 <= kind <= kind_max:
-                raise ApiError(Errors.INVALID_REQUEST, f"The acknowledge type {kind} is unknown, or needs IsRenewAck.")
+                raise ApiError(Errors.INVALID_REQUEST, f"The acknowledge type {kind} is unknown or requires IsRenewAck to be set.")
             runs.append(AcknowledgedRun(first, end if len(kinds) == 1 else first + len(list(same)), kind))
             first = runs[-1].end
     return runs

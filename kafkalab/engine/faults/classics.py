@@ -27,7 +27,7 @@ _CLASSICS: Final = (
     Classic(
         "lost-answer",
         translatable("Lost response"),
-        translatable("A batch is written, and its response is lost. Without idempotence, the retry writes it twice."),
+        translatable("A batch is written, but the response is lost. Without idempotence, the retry creates duplicates."),
         Rule(api="Produce", drop="response"),
     ),
     Classic(

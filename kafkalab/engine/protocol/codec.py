@@ -188,7 +188,7 @@ def read_request_header(frame: bytes, offset: int = 0) -> RequestHeader:
             pos = pos + 1 if frame[pos] == 0 else skip_tags(frame, pos)
         return RequestHeader(api_key, version, correlation_id, client_id, pos)
     except (struct.error, IndexError) as e:
-        raise DecodeError(f"the frame of {len(frame)} bytes ends within the header") from e
+        raise DecodeError(f"the frame of {len(frame)} bytes is too short to contain the header") from e
     except UnicodeDecodeError as e:
         raise DecodeError("the client id is not UTF-8") from e
 
@@ -222,7 +222,7 @@ def read_response_header(api_key: int, version: int, frame: bytes, offset: int =
         if _flexible_response_header(api_key, version):
             pos = pos + 1 if frame[pos] == 0 else skip_tags(frame, pos)
     except (struct.error, IndexError) as e:
-        raise DecodeError("the response ends within the header") from e
+        raise DecodeError("the response is too short to contain the header") from e
     return correlation_id, pos
 
 

@@ -465,7 +465,7 @@ def record_kind(data: bytes) -> tuple[type[MetadataRecord], int, int]:
         key, pos = read_uvarint(data, pos)
         version, pos = read_uvarint(data, pos)
     except IndexError:
-        raise DecodeError("the record ends within its header") from None
+        raise DecodeError("the record is too short to contain its header") from None
     if frame_version != FRAME_VERSION:
         raise DecodeError(f"frame version {frame_version} is not supported, only {FRAME_VERSION}")
     kind = RECORDS_BY_KEY.get(key)

@@ -108,7 +108,7 @@ class _MetricsReader:
             if self._fields_read > FIELDS_READ_MAX:
                 raise MalformedMetrics(f"more than {FIELDS_READ_MAX} fields")
             if wire_type in (GROUP_START, GROUP_END):
-                raise MalformedMetrics(f"wire type {wire_type} in field {number}")
+                raise MalformedMetrics(f"unsupported wire type {wire_type} in field {number}")
             yield number, value
 
 

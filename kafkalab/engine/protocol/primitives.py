@@ -63,7 +63,7 @@ def skip_tags(data: bytes, pos: int) -> int:
     for _ in range(count):
         tag, pos = read_uvarint(data, pos)
         if tag <= last:
-            raise DecodeError(f"tag {tag} follows tag {last}")
+            raise DecodeError(f"out-of-order tag {tag} after tag {last}")
         last = tag
         size, pos = read_uvarint(data, pos)
         pos += size

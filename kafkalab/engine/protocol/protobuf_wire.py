@@ -31,9 +31,9 @@ def read_fields(data: memoryview) -> Iterator[tuple[int, int, int | memoryview]]
         elif wire_type <= FIXED32:
             size = 8 if wire_type == FIXED64 else 4 if wire_type == FIXED32 else 0
         else:
-            raise MalformedMessage(f"wire type {wire_type} at byte {at}")
+            raise MalformedMessage(f"invalid wire type {wire_type} at byte {at}")
         if size > end - at:
-            raise MalformedMessage(f"a field of {size} bytes at byte {at} of {end}")
+            raise MalformedMessage(f"the field at byte {at} is {size} bytes long, but the message ends at byte {end}")
         yield tag >> 3, wire_type, data[at : at + size]
         at += size
 

@@ -97,7 +97,7 @@ def record_type_of(key: bytes | None) -> int:
     :raises DecodeError: if the key is too short.
     """
     if key is None:
-        raise DecodeError("a record of a coordinator's topic must have a key")
+        raise DecodeError("records in a coordinator topic must have a key")
     return leading_int16(key)
 
 
@@ -130,5 +130,5 @@ def leading_int16(data: bytes) -> int:
     :raises DecodeError: if the data is too short.
     """
     if len(data) < _INT16.size:
-        raise DecodeError("the data ends before its type or version")
+        raise DecodeError("the data is too short to contain a type and version")
     return int(_INT16.unpack_from(data)[0])

@@ -126,7 +126,7 @@ class ElectionRequests:
         if is_granted and not is_pre_vote and quorum.state.voted_id is None:
             # The vote must be on disk before the response is sent.
             quorum.transition_to_unattached(
-                epoch, translatable("it voted for controller {node_id}").format(node_id=candidate.id), voted=candidate
+                epoch, translatable("this node voted for controller {node_id}").format(node_id=candidate.id), voted=candidate
             )
         self._reporter.vote_answered(candidate.id, epoch, is_granted=is_granted, is_pre_vote=is_pre_vote)
         state = quorum.state

@@ -68,7 +68,7 @@ class Elections:
         elif isinstance(state, ResignedState):
             self._at(
                 state.deadline_ms,
-                lambda: self._quorum.transition_to_unattached(state.epoch + 1, translatable("it resigned in the previous epoch")),
+                lambda: self._quorum.transition_to_unattached(state.epoch + 1, translatable("this node resigned in the previous epoch")),
             )
 
     def stop(self) -> None:
@@ -131,7 +131,7 @@ class Elections:
 
     def _become_leader(self, candidate: CandidateState) -> None:
         self._quorum.transition_to_leader(
-            candidate, translatable("controllers {ids} voted for it").format(ids=_names_of(candidate.granted))
+            candidate, translatable("controllers {ids} voted for this node").format(ids=_names_of(candidate.granted))
         )
 
     def _request_votes(self, state: ProspectiveState | CandidateState) -> None:
@@ -144,12 +144,12 @@ class Elections:
         if self._quorum.state is not state:
             return
         if isinstance(state, CandidateState):
-            self.start_election(translatable("it did not win a majority of votes"), retries=state.retries + 1)
+            self.start_election(translatable("this node did not win a majority of votes"), retries=state.retries + 1)
         elif state.leader_id != UNKNOWN_LEADER and state.rejected:
             # Another voter can still reach the leader, so go back to following that leader.
-            self._quorum.transition_to_follower(state.epoch, state.leader_id, translatable("it did not win a majority of pre-votes"))
+            self._quorum.transition_to_follower(state.epoch, state.leader_id, translatable("this node did not win a majority of pre-votes"))
         else:
-            self.start_election(translatable("it did not win a majority of pre-votes in time"), retries=state.retries)
+            self.start_election(translatable("this node did not win a majority of pre-votes in time"), retries=state.retries)
 
     def request_vote(self, state: ProspectiveState | CandidateState, voter_id: int, attempt: int = 0) -> None:
         """Request a voter's pre-vote or vote, retrying until it responds."""
@@ -215,10 +215,12 @@ class Elections:
             else:
                 self._maybe_back_off(state)
         elif state.is_won:
-            self._become_candidate(state, translatable("it received pre-votes from controllers {ids}").format(ids=_names_of(state.granted)))
+            self._become_candidate(
+                state, translatable("this node received pre-votes from controllers {ids}").format(ids=_names_of(state.granted))
+            )
         elif state.leader_id == UNKNOWN_LEADER:
             if state.is_lost:
-                self._quorum.return_to_unattached(state, translatable("its pre-vote was rejected"))
+                self._quorum.return_to_unattached(state, translatable("this node's pre-vote request was rejected"))
         elif state.is_lost or (voter_id == state.leader_id and not partition.vote_granted):
             self._quorum.transition_to_follower(state.epoch, state.leader_id, translatable("the current leader is still alive"))
 

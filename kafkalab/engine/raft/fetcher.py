@@ -280,7 +280,7 @@ class Fetcher:
             if header.base_offset != next_offset or header.partition_leader_epoch < epoch or not is_whole:
                 raise ApiError(
                     Errors.INVALID_RECORD,
-                    f"{header.record_count} records at offsets {header.base_offset} to {header.last_offset} "
+                    f"Unexpected batch: {header.record_count} records at offsets {header.base_offset} to {header.last_offset} "
                     f"of epoch {header.partition_leader_epoch} follow offset {next_offset - 1} of epoch {epoch}",
                 )
             next_offset, epoch = header.next_offset, header.partition_leader_epoch
@@ -294,8 +294,8 @@ class Fetcher:
             # A truncation below the high watermark means that this node or the leader has lost committed records. Do not truncate, because
             # that would make the loss permanent.
             text = translatable(
-                "controller {leader_id}, the leader of epoch {epoch}, requests a truncation of the metadata log "
-                "to offset {offset}, which is below the high watermark {high_watermark}"
+                "controller {leader_id} (the leader in epoch {epoch}) requested truncating the metadata log to offset {offset}, which is "
+                "below the high watermark {high_watermark}"
             )
             quorum = self._quorum
             self._on_fatal(

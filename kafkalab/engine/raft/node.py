@@ -309,7 +309,7 @@ class RaftNode:
         if (state.leader_id, state.epoch) != (UNKNOWN_LEADER, 0):
             self._listener.handle_leader_change(state.leader_id, state.epoch)
         if self.is_voter and len(self._history.voters) == 1:
-            self._elections.start_election(translatable("it is the only voter"))
+            self._elections.start_election(translatable("this node is the only voter"))
         else:
             self._begin(state)
 
@@ -326,12 +326,12 @@ class RaftNode:
             # Do not wait indefinitely for the voters to acknowledge the resignation. They will eventually detect that the leader has
             # stopped.
             deadline = self._clock.call_later(SHUTDOWN_WAIT_MS, self._finish_shutdown)
-            self._quorum.resign(translatable("it is shutting down"))
+            self._quorum.resign(translatable("this node is shutting down"))
             # If the disk fails here, the shutdown still completes at the deadline.
             self._shutdown_deadline = deadline
             return
         if is_leader:
-            self._quorum.resign(translatable("it is shutting down"))
+            self._quorum.resign(translatable("this node is shutting down"))
         self._finish_shutdown()
 
     def _handle_resignation_acknowledged(self) -> None:

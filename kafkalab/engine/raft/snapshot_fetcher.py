@@ -145,7 +145,9 @@ class SnapshotFetcher:
         snapshots = self._log.snapshots
         assert snapshots is not None, "there is a place for snapshots"
         reason = error.message if isinstance(error, ApiError) else error.strerror or error
-        why = translatable("{path} cannot replace the metadata log: {reason}").format(path=snapshots.path(snapshot_id), reason=reason)
+        why = translatable("the metadata log could not be replaced with the snapshot {path}: {reason}").format(
+            path=snapshots.path(snapshot_id), reason=reason
+        )
         self._on_fatal(why)
         raise ApiError(Errors.KAFKA_STORAGE_ERROR, why) from error
 

@@ -115,7 +115,7 @@ class VoterChanges:
         offset = self._history.voters_offset
         if offset is not None and offset < high_watermark and not self._history.voters.is_voter(self._local.key):
             # Resign only after responding to the request.
-            self._quorum.resign(translatable("it was removed from the voter set"))
+            self._quorum.resign(translatable("this node was removed from the voter set"))
 
     def controls_of_new_leader(self) -> list[tuple[ControlType, bytes]]:
         """Return the voter set control records to include in a new leader's first batch.

@@ -296,7 +296,7 @@ def records_of(buf: Buffer, pos: int, header: BatchHeader) -> Iterator[Record]:
             value, at = _read_nullable(payload, at, end)
             header_count, at = read_varint(payload, at)
             if header_count < 0 or header_count > end - at:
-                raise malformed(f"a record cannot have {header_count} headers")
+                raise malformed(f"a record has an invalid header count of {header_count}")
             headers: tuple[tuple[str, bytes | None], ...] = ()
             if header_count:
                 found = []
@@ -457,7 +457,7 @@ def _read_nullable(data: bytes, at: int, end: int) -> tuple[bytes | None, int]:
     size, at = read_varint(data, at)
     if size < 0:
         if size != -1:
-            raise malformed(f"a field has a size of {size}")
+            raise malformed(f"a field has an invalid size of {size}")
         return None, at
     stop = at + size
     if stop > end:

@@ -108,7 +108,7 @@ def check_records(
             else:
                 delta, at = read_varint(data, at)
             if delta != index:
-                raise malformed(f"record {index} has the offset delta {delta}")
+                raise malformed(f"record {index} has an unexpected offset delta of {delta}")
             byte = data[at]
             if byte < 0x80:
                 at += 1
@@ -119,7 +119,7 @@ def check_records(
                 at += size
             elif size < 0:
                 if size != -1:
-                    raise malformed(f"record {index} has a key of {size} bytes")
+                    raise malformed(f"record {index} has an invalid key size of {size}")
                 if keys_required:
                     is_refused = True
             byte = data[at]
@@ -134,7 +134,7 @@ def check_records(
             if size > 0:
                 at += size
             elif size < -1:
-                raise malformed(f"record {index} has a value of {size} bytes")
+                raise malformed(f"record {index} has an invalid value size of {size}")
             count = data[at]
             at += 1
             if count:
@@ -179,7 +179,7 @@ def _follow_lengths(data: bytes, at: int, left: int, largest: int) -> tuple[int,
             else:
                 length, body = read_varint(data, at)
             if length < RECORD_BYTES_MIN:
-                raise malformed(f"a record cannot have {length} bytes")
+                raise malformed(f"a record has an invalid length of {length}")
             step = body - at + length
             if at + step > total:
                 break
@@ -253,7 +253,7 @@ def _largest_long_delta(data: bytes, column: bytes, first: int, step: int, count
 def _skip_headers(data: bytes, at: int, end: int, index: int) -> int:
     count, at = read_varint(data, at)
     if count < 0 or count > end - at:
-        raise malformed(f"record {index} cannot have {count} headers")
+        raise malformed(f"record {index} has an invalid header count of {count}")
     for _ in range(count):
         size, at = read_varint(data, at)
         if size < 0:
@@ -261,7 +261,7 @@ def _skip_headers(data: bytes, at: int, end: int, index: int) -> int:
         at += size
         size, at = read_varint(data, at)
         if size < -1:
-            raise malformed(f"a header of record {index} has a value of {size} bytes")
+            raise malformed(f"a header of record {index} has an invalid value size of {size}")
         if size > 0:
             at += size
         if at > end:
@@ -325,7 +325,7 @@ def check_pieces(
             # The next record is either larger than a chunk or incomplete.
             shape = _next_shape(reader, header)
             if shape.offset - header.base_offset != count - left:
-                raise malformed(f"record {count - left} has the offset delta {shape.offset - header.base_offset}")
+                raise malformed(f"record {count - left} has an unexpected offset delta of {shape.offset - header.base_offset}")
             largest = max(largest, shape.timestamp - header.base_timestamp)
             is_refused |= keys_required and shape.key_bytes < 0
             is_refused |= timestamp_min is not None and NO_TIMESTAMP != shape.timestamp < timestamp_min
@@ -403,7 +403,7 @@ def _next_shape(reader: _PieceReader, header: BatchHeader) -> RecordShape:
     for what in ("key", "value"):
         size = reader.number()
         if size < -1 or reader.position + size > end:
-            raise malformed(f"a record of {length} bytes has a {what} of {size}")
+            raise malformed(f"a record of {length} bytes has an invalid {what} size of {size}")
         reader.skip(max(0, size))
         sizes.append(size)
     header_count = reader.number()

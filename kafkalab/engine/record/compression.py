@@ -223,7 +223,7 @@ def _decompress_gzip(data: bytes | memoryview, budget: int) -> bytes:
         if budget < 0:
             raise _OverBudget
         if not stream.eof:
-            raise _BrokenBlock("the stream ends early")
+            raise _BrokenBlock("the stream is truncated")
         parts.append(part)
         rest = stream.unused_data
         if not rest:
@@ -237,7 +237,7 @@ def _gzip_pieces(rest: bytes) -> Iterator[bytes]:
             piece = stream.decompress(rest, PIECE_BYTES)
             rest = stream.unconsumed_tail
             if not piece and not rest and not stream.eof:
-                raise _BrokenBlock("the stream ends early")
+                raise _BrokenBlock("the stream is truncated")
             yield piece
         rest = stream.unused_data
 
@@ -312,7 +312,7 @@ def _check_lz4_flags(data: bytes | memoryview) -> None:
     if len(data) > _LZ4_FLAGS_AT and not data[_LZ4_FLAGS_AT] & _LZ4_INDEPENDENT_BIT:
         # Java consumers must be able to read every batch that the broker accepts, and their LZ4 reader requires
         # independent blocks.
-        raise _BrokenBlock("its blocks depend on each other")
+        raise _BrokenBlock("dependent blocks are not supported")
 
 
 def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
@@ -364,7 +364,7 @@ def _zstd_pieces(rest: bytes) -> Iterator[bytes]:
             while not frame.eof:
                 yield piece
                 if frame.needs_input:
-                    raise _BrokenBlock("the stream ends early")
+                    raise _BrokenBlock("the stream is truncated")
                 piece = frame.decompress(b"", PIECE_BYTES)
         except zstd.ZstdError as error:
             raise _BrokenBlock(str(error)) from error

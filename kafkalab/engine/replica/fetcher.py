@@ -407,7 +407,7 @@ class ReplicaFetcher:
             # from there with the next fetch.
             target = end_offset
         if target < 0:
-            raise _InvalidResponse(f"leader epoch {leader_epoch} ends at offset {leader_end_offset}")
+            raise _InvalidResponse(f"invalid end offset {leader_end_offset} for leader epoch {leader_epoch}")
         if target < min(partition.high_watermark, log_end):
             log.warning(
                 "broker %d: truncating %s to offset %d, which is below its high watermark %d",

@@ -322,7 +322,7 @@ class HostedReplicas:
         if replica_log is None:
             directory_id = registration.directory_of(self.node_id)
             if self._log_manager.directories.may_hold(directory_id):
-                raise ApiError(Errors.KAFKA_STORAGE_ERROR, "it may be in an offline log directory")
+                raise ApiError(Errors.KAFKA_STORAGE_ERROR, "the replica may be in an offline log directory")
             replica_log = self._log_manager.get_or_create(tp, topic.topic_id, log_config, directory_id=directory_id)
         elif replica_log.topic_id is None:
             # Without a topic id, the log could later be attributed to another topic with the same name.

@@ -161,7 +161,7 @@ def _user(claims: Claims, name: str) -> str:
 def _seconds(claims: Claims, name: str, user: str) -> float:
     value = claims.get(name)
     if isinstance(value, bool) or not isinstance(value, int | float) or not 0 <= value < SECONDS_MAX:
-        raise TokenRefused(f"The token of {shown(user)} needs the claim {name}, in seconds since 1970.", user=user)
+        raise TokenRefused(f"The token of {shown(user)} has no valid {name} claim. The claim must be in seconds since 1970.", user=user)
     return value
 
 

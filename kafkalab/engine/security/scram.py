@@ -73,7 +73,10 @@ class ScramClient:
         if self._server_signature is None:
             return self._prove(_parse(_SERVER_FIRST, challenge))
         if not hmac.compare_digest(b64decode(_parse(_SERVER_FINAL, challenge)["signature"]), self._server_signature):
-            raise HandshakeError(Reason.SASL_FAILED, "The server cannot prove that it has the user's credential. Check its address.")
+            raise HandshakeError(
+                Reason.SASL_FAILED,
+                "The server's SCRAM signature is invalid, so the server could not be verified. Check the server address.",
+            )
         return None
 
     def _prove(self, offer: re.Match[str]) -> bytes:

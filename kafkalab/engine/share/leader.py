@@ -134,7 +134,7 @@ class ShareLeader:
             if loads:
                 share = group.shares[item.key] = SharePartition(session.group_id, partition, group.settings, self)
         if share is None or not (loads or share.is_loaded):
-            raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The group has acquired no records from this leader.")
+            raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The group has not acquired any records from this leader.")
         return share
 
     def changed(self, share: SharePartition) -> None:

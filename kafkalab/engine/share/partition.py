@@ -247,15 +247,19 @@ class SharePartition:
         for first, end, kind in acknowledged:
             if end > window.end_offset:
                 error = Errors.INVALID_REQUEST if window.runs else Errors.INVALID_RECORD_STATE
-                raise ApiError(error, f"Offset {end - 1} was not delivered: the records in flight end before offset {window.end_offset}.")
+                raise ApiError(error, f"Offset {end - 1} was not delivered: all in-flight records are below offset {window.end_offset}.")
             if kind == AcknowledgeType.RENEW and not self.settings.may_renew:
-                raise ApiError(Errors.INVALID_RECORD_STATE, "The group has share.renew.acknowledge.enable=false.")
+                raise ApiError(
+                    Errors.INVALID_RECORD_STATE, "Lock renewal is disabled for this group (share.renew.acknowledge.enable=false)."
+                )
             for run in window.between(first, end):
                 if run.holder.member_id != member_id:
                     self.counts["late"] += sum(ack.end - ack.first for ack in acknowledged if ack.end <= window.end_offset)
                     self._host.changed(self)
                     fate = "acquired by another member" if run.state is ACQUIRED else run.state.name.lower()
-                    raise ApiError(Errors.INVALID_RECORD_STATE, f"The member does not hold offset {max(first, run.first)}: it is {fate}.")
+                    raise ApiError(
+                        Errors.INVALID_RECORD_STATE, f"The member has not acquired offset {max(first, run.first)}: the record is {fate}."
+                    )
 
     def release(self, member_id: str) -> None:
         """Release all records held by a member whose session has closed."""

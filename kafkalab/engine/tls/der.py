@@ -21,7 +21,7 @@ def _element(data: bytes, at: int) -> tuple[bytes, int]:
     _, length = data[at : at + 2]
     at += 2
     if length == 0x80:
-        raise ValueError("an indefinite length")
+        raise ValueError("indefinite lengths are not supported")
     if length > 0x80:
         length, at = int.from_bytes(data[at : at + length - 0x80]), at + length - 0x80
     if at + length > len(data):

@@ -63,7 +63,7 @@ def _request(url: str, form: Mapping[str, str] | None, authorization: str, conte
     body = bytearray()
     with urlopen(request, timeout=TIMEOUT_S, context=context) as response:
         if not isinstance(response, HTTPResponse):
-            raise ValueError("it redirects to a URL that is not HTTP")
+            raise ValueError("the server redirects to a URL that is not HTTP")
         for chunk in body_chunks(response):
             body += chunk
             if len(body) > ANSWER_BYTES_MAX:

@@ -64,7 +64,7 @@ def read_entries(data: bytes, password: str | None) -> list[KeyStoreEntry]:
             key = _take(stream, number(4))
             entries.append(KeyStoreEntry(tuple(certificate() for _ in range(number(4))), key))
         else:
-            raise ValueError("unknown kind of entry")
+            raise ValueError("unknown keystore entry type")
     content, digest = data[: stream.tell()], _take(stream, _DIGEST_SIZE)
     if password is not None and not hmac.compare_digest(digest, _digest(password, _DIGEST_SALT + content)):
         raise WrongPassword

@@ -297,7 +297,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     @command(
         "Kill {node_id}",
         title="Kill",
-        tip="Kills the node as SIGKILL would: nothing is flushed and connections are reset. Use Restart to bring it back.",
+        tip="Kills the node abruptly, like SIGKILL: nothing is flushed and connections are reset. Use Restart to start the node again.",
         menu=FAULTS,
     )
     def kill(self, node_id: NodeId) -> None:
@@ -321,7 +321,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
             self.stop(node_id)
         self._supervisor.start(node_id)
 
-    @command("Pause {node_id}", title="Pause", tip="Stops the node from responding. Its connections stay open.", menu=FAULTS)
+    @command("Pause {node_id}", title="Pause", tip="Freezes the node so that it stops responding. Its connections stay open.", menu=FAULTS)
     def pause(self, node_id: NodeId) -> None:
         """Stop a node from responding while keeping its connections open."""
         self._supervisor.pause(node_id)
@@ -340,7 +340,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         :param torn_tail: the number of unsynced bytes to keep at the end of each file, to simulate a partial write.
         """
         if torn_tail < 0:
-            raise InvalidArgument(translatable("The torn tail must be 0 bytes or more, not {size}.").format(size=torn_tail))
+            raise InvalidArgument(translatable("torn_tail must be 0 or more bytes, not {size}.").format(size=torn_tail))
         self._supervisor.end(node_id, lambda runner: runner.power_loss(torn_tail), POWER_LOSS)
 
     @command(
@@ -384,7 +384,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         Log directories are numbered from 1. A broker with several log directories keeps running unless the first one fails.
         """
         if kind == "full":
-            raise HostError(translatable("To fill a disk, use fill_disk."))
+            raise HostError(translatable("This command cannot simulate a full disk. Use fill_disk instead."))
         self._disks.set_fault(node_id, directory, kind)
 
     @command(
@@ -400,7 +400,10 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     # --- links and clocks ----------------------------------------------------------------------------
 
     @command(
-        _says_isolate, title="Isolate", tip="Blocks traffic in both directions. Each side only detects this through timeouts.", menu=FAULTS
+        _says_isolate,
+        title="Isolate",
+        tip="Blocks traffic in both directions. Connections are not closed, so each side detects the fault only through timeouts.",
+        menu=FAULTS,
     )
     def isolate(self, a: Party, b: Party | None = None) -> None:
         """Block traffic between two endpoints in both directions. An endpoint is a node id, ``"clients"`` or ``"zookeeper"``.
@@ -502,7 +505,8 @@ COMMANDS: Final[Mapping[str, Command]] = commands_of(ClusterCommands)
 """All commands, keyed by name."""
 CLIENT_COMMANDS: Final = frozenset(commands_of(ClientCommands))
 NEEDS_OWN_CLUSTER: Final = translatable(
-    "KafkaLab is connected to this cluster as a client. It can only control nodes, network links and disks in clusters that it runs."
+    "KafkaLab is connected to this cluster as a client. Nodes, network links and disks can only be controlled in clusters managed "
+    "by KafkaLab."
 )
 
 

@@ -103,7 +103,7 @@ class JavaCommands:
     @command(
         "Kill {program}",
         title="Kill Java process",
-        tip="Kills the process as SIGKILL would. It does not commit offsets or leave its group.",
+        tip="Kills the process with the same effect as SIGKILL. The process does not commit offsets or leave its group.",
     )
     def kill_java(self, program: str) -> None:
         """Kill a Connect worker or a WordCount instance as SIGKILL would."""
@@ -131,7 +131,7 @@ class JavaCommands:
     @command(
         "Create connector {connector}",
         title="Create connector from config",
-        tip="Submits a connector config to a Connect worker that KafkaLab runs.",
+        tip="Submits a connector config to a Connect worker managed by KafkaLab.",
         local_only=True,
     )
     def create_connector(self, connector: str, config: Settings, *, timeout: float = STOP_TIMEOUT_S) -> None:

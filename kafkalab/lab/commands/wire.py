@@ -137,7 +137,7 @@ class WireCommands:
         from kafkalab.client.resets import Target, plan_reset
 
         if seconds_ago is not None and not abs(seconds_ago) <= SECONDS_AGO_MAX:
-            raise InvalidArgument(translatable("seconds_ago must be a number of seconds, at most a million years."))
+            raise InvalidArgument(translatable("seconds_ago must be a number of seconds and cannot exceed one million years."))
         ago_ms = None if seconds_ago is None else round((time.time() - seconds_ago) * 1000)
         numbers = (("offset", offset), ("shift", shift), ("time", timestamp_ms), ("time", ago_ms))
         targets = [Target(kind, number) for kind, number in numbers if number is not None] + ([Target(to)] if to else [])

@@ -104,7 +104,7 @@ def class_path(kind: JavaKind, kafka_home: str | None = None) -> list[Path]:
     found = {jar: jar.find() for jar in pinned_jars(kind)}
     if missing := [jar for jar, path in found.items() if path is None]:
         text = translatable(
-            "This requires a one-time download of Apache Kafka jars ({size} MB). Allow it with the download argument, or set "
+            "Apache Kafka JARs ({size} MB) must be downloaded first. Pass the download argument to allow this one-time download, or set "
             "kafka_home to a Kafka installation directory."
         )
         raise JarsMissing(text.format(size=megabytes_of(missing)))

@@ -139,7 +139,7 @@ class SupervisedProgram:
                     if self.now.url or not (entered := _STREAMS_STATE.search(line)):
                         continue
                     if entered[1] == "ERROR" and self._tree is not None and self._ordered_end is None:
-                        self._ordered_end = JavaState.FAILED, self._failure(translatable("{program} has stopped processing."))
+                        self._ordered_end = JavaState.FAILED, self._failure(translatable("{program} has stopped processing records."))
                         self._tree.kill()
                     elif self.now.state is JavaState.STARTING:
                         self._become_ready()

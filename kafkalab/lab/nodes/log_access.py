@@ -157,7 +157,7 @@ class LogAccess:
         if node.spec.is_zookeeper:
             raise HostError(translatable("Node {node_id} has no replica of {name}.").format(node_id=replica.node_id, name=replica.tp))
         if state is not RunState.RUNNING or runner is None:
-            raise replica.refusal(translatable("The broker is not running; it is {state}.").format(state=translatable(state.value)))
+            raise replica.refusal(translatable("The broker is not running (state: {state}).").format(state=translatable(state.value)))
         try:
             answer: T | UpkeepRefused = runner.visit(partial(_in_node, replica.tp, method, args), ANSWER_WAIT_S)
         except (TimeoutError, CancelledError, ChildEnded) as e:

@@ -289,7 +289,9 @@ class NodeSupervisor:
         with self.changed:
             state = self.node(node_id).state
             if state not in DOWN:
-                raise HostError(translatable("Node {node_id} cannot be started: it is {state}.").format(node_id=node_id, state=state.value))
+                raise HostError(
+                    translatable("Node {node_id} cannot be started because it is {state}.").format(node_id=node_id, state=state.value)
+                )
         self.launch(node_id)
         failures = self.await_started([node_id])
         if failures:
@@ -306,7 +308,7 @@ class NodeSupervisor:
             node = self.node(node_id)
             if node.state in DOWN:
                 raise HostError(
-                    translatable("Node {node_id} cannot be killed: it is {state}.").format(node_id=node_id, state=node.state.value)
+                    translatable("Node {node_id} cannot be killed because it is {state}.").format(node_id=node_id, state=node.state.value)
                 )
             self._move(node, RunState.KILLED)
             runner, at_ms = node.runner, wall_ms()
@@ -324,7 +326,7 @@ class NodeSupervisor:
             node = self.node(node_id)
             if node.state in DOWN or node.state is RunState.STOPPING:
                 raise HostError(
-                    translatable("Node {node_id} cannot be stopped: it is {state}.").format(node_id=node_id, state=node.state.value)
+                    translatable("Node {node_id} cannot be stopped because it is {state}.").format(node_id=node_id, state=node.state.value)
                 )
         self._stop(node, timeout)
 
@@ -344,7 +346,7 @@ class NodeSupervisor:
                 event = NodeKilled(at_ms=wall_ms(), node_id=node_id, cause=translatable("signal {number}").format(number=sent))
                 state = RunState.KILLED
             else:
-                node.failure = reason or translatable("it exited unexpectedly")
+                node.failure = reason or translatable("the node exited unexpectedly")
                 event = NodeCrashed(at_ms=wall_ms(), node_id=node_id, cause=node.failure)
                 state = RunState.CRASHED
             self._move(node, state)
@@ -429,7 +431,7 @@ class NodeSupervisor:
         :raises HostError: if the node does not exist or is not running.
         """
         _, runner = self._switch(
-            node_id, RunState.RUNNING, RunState.PAUSED, translatable("Node {node_id} cannot be paused: it is {state}.")
+            node_id, RunState.RUNNING, RunState.PAUSED, translatable("Node {node_id} cannot be paused because it is {state}.")
         )
         at_ms = wall_ms()
         runner.pause()
@@ -440,7 +442,7 @@ class NodeSupervisor:
 
         :raises HostError: if the node does not exist or is not paused.
         """
-        refusal = translatable("Node {node_id} cannot be resumed: it is {state}.")
+        refusal = translatable("Node {node_id} cannot be resumed because it is {state}.")
         self._resume(*self._switch(node_id, RunState.PAUSED, RunState.RUNNING, refusal))
 
     def _switch(self, node_id: int, before: RunState, after: RunState, refusal: str) -> tuple[SupervisedNode, Runner]:

@@ -231,7 +231,7 @@ class ProcessRunner:
             if status < 0:
                 self.exit_signal = -status
             elif status > 0:
-                self.failure = self.failure or translatable("its process exited with status {status}").format(status=status)
+                self.failure = self.failure or translatable("the node's process exited with status {status}").format(status=status)
         if not self._has_reported_all and "broker" in self.spec.roles:
             self._sink.tally(NodeReport(self.spec.node_id, time.monotonic() * 1000, has_gap=True))
         self._gone.set()

@@ -257,7 +257,9 @@ def _check_nodes(nodes: Sequence[NodeOptions]) -> None:
         has_valid_id = ids.count(node.node_id) == 1 and 0 <= node.node_id <= NODE_ID_MAX
         if not (has_valid_id and node.roles and all(0 <= port <= PORT_MAX for port in node.ports.values())):
             raise HostError(
-                translatable("Node {node_id} needs a unique, non-negative id, a role and valid ports.").format(node_id=node.node_id)
+                translatable("Node {node_id} is invalid. Each node needs a unique, non-negative ID, a role and valid ports.").format(
+                    node_id=node.node_id
+                )
             )
 
 
@@ -363,8 +365,8 @@ def plan(
         if cluster_id not in (None, known.cluster_id):
             raise HostError(
                 translatable(
-                    "The data directory {path} contains cluster {found}, not {asked}. The cluster id cannot be changed. Start "
-                    "with --cluster-id {found}, or choose another directory."
+                    "The data directory {path} belongs to cluster {found}, but cluster ID {asked} was requested. The cluster ID cannot be "
+                    "changed. Use --cluster-id {found}, or choose another directory."
                 ).format(path=data_dir, found=known.cluster_id, asked=cluster_id)
             )
         _check_same_ensemble(data_dir, known, ensemble.size)
@@ -374,9 +376,10 @@ def plan(
         _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
     if not any(BROKER in names for node_id, names in roles.items() if node_id not in gone):
         raise HostError(
-            translatable("Brokers {ids} were removed from the cluster in {path}. Start the cluster with more brokers.").format(
-                ids=listed(places), path=data_dir
-            )
+            translatable(
+                "No brokers are left to start, because brokers {ids} were removed from the cluster in {path}. Increase the "
+                "number of brokers."
+            ).format(ids=listed(places), path=data_dir)
         )
     remembered = {node.node_id: node for node in known.nodes} if known is not None else {}
 
@@ -665,8 +668,8 @@ def _check_same_ensemble(data_dir: Path, known: ClusterPlan, asked: int) -> None
     else:
         # The ensemble cannot be resized: new, empty servers could form a majority without any of the existing data.
         text = translatable(
-            "The data directory {path} contains a ZooKeeper ensemble of size {found}, not {asked}. The size cannot be changed. "
-            "Start with --zookeeper {found}, or choose another directory."
+            "The data directory {path} contains a ZooKeeper ensemble of size {found}, but size {asked} was requested. An ensemble cannot "
+            "be resized. Use --zookeeper {found}, or choose another directory."
         )
     raise HostError(text.format(path=data_dir, found=found, asked=asked))
 
@@ -680,8 +683,8 @@ def _check_same_quorum(data_dir: Path, known: ClusterPlan, voters: Collection[in
         first = sum(not node.has_joined for node in known.controllers)
         combined = bool(old & {node.node_id for node in known.brokers})
         text = translatable(
-            "The data directory {path} contains a cluster with controllers {found}, not {asked}. The quorum cannot be changed at "
-            "startup. Start with {count} controllers ({mode}), or choose another directory."
+            "The cluster in the data directory {path} has controllers {found}, but controllers {asked} were requested. The quorum cannot "
+            "be changed at startup. Start with {count} controllers ({mode}), or choose another directory."
         )
         mode = translatable("combined") if combined else translatable("not combined")
         raise HostError(text.format(path=data_dir, found=listed(old), asked=listed(voters), count=first, mode=mode))
@@ -694,12 +697,12 @@ def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
         found = log_dirs_of(data_dir / node.directory_name)
         if found > asked or (found == 1 and asked > 1):
             singular = translatable(
-                "The nodes in the data directory {path} have 1 log directory each, not {asked}. Start with 1 log directory so "
-                "that they can find their data, or choose another data directory."
+                "The cluster in {path} was created with 1 log directory per node, but {asked} were requested. Set the number of log "
+                "directories to 1, or choose another data directory."
             )
             several = translatable(
-                "The nodes in the data directory {path} have {found} log directories each, not {asked}. Start with {found} or "
-                "more so that they can find their data, or choose another data directory."
+                "The cluster in {path} uses {found} log directories per node, which cannot be reduced to {asked}. Set the number of log "
+                "directories to {found} or more, or choose another data directory."
             )
             raise HostError((singular if found == 1 else several).format(path=data_dir, found=found, asked=asked))
 
@@ -742,7 +745,7 @@ def remembered_plan(data_dir: Path) -> ClusterPlan | None:
 
 def _flaw(error: Exception) -> str:
     if isinstance(error, json.JSONDecodeError):
-        return translatable("it is not valid JSON at line {line}, column {column}").format(line=error.lineno, column=error.colno)
+        return translatable("invalid JSON at line {line}, column {column}").format(line=error.lineno, column=error.colno)
     if isinstance(error, KeyError):
         return translatable("the field {name} is missing").format(name=error.args[0])
     return str(error) if isinstance(error, ValueError) else translatable("a field has the wrong type")
@@ -752,8 +755,8 @@ def _parse(data: Any) -> ClusterPlan:
     if isinstance(data["version"], int) and data["version"] > ZOOKEEPER_FILE_VERSION:
         raise HostError(
             translatable(
-                "The cluster in this directory was created by a newer version of KafkaLab. It uses format {found}, but this "
-                "version supports format {known}. Update KafkaLab or choose another directory."
+                "The cluster in this directory was created by a newer version of KafkaLab. Its data format is {found}, but this version "
+                "only supports format {known}. Update KafkaLab or choose another directory."
             ).format(found=data["version"], known=ZOOKEEPER_FILE_VERSION)
         )
     if data["version"] not in (FILE_VERSION, ZOOKEEPER_FILE_VERSION):

@@ -20,7 +20,7 @@ FREE_PORTS: Final = range(20_000, 32_000)
 
 It is below the ephemeral port range, so that an outgoing connection cannot take a node's port while the node is down.
 """
-_WAY_OUT: Final = translatable("Brokers can only listen on this machine's addresses and host names. Change --host or the listeners config.")
+_WAY_OUT: Final = translatable("The host must be an IP address or host name of this machine. Change --host or the listeners config.")
 PROPOSAL_STEP: Final = 10
 PROPOSALS_MAX: Final = 200
 

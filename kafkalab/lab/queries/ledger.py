@@ -61,7 +61,7 @@ class LedgerAccess(ClientFindings):
 
         if not isinstance(entry, LedgerEntry):
             raise HostError(
-                translatable("{value} is not a ledger entry. Pass an item from the entries attribute of a ledger count.").format(
+                translatable("{value} is not a ledger entry. Pass one of the items in a ledger count's entries attribute.").format(
                     value=repr(entry)
                 )
             )

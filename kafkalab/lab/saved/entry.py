@@ -102,13 +102,13 @@ def from_json(key: str, content: bytes) -> SavedCluster:
     data = json.loads(content)
     entry = SavedCluster(key=key, **{"name": key, **_checked(data, _ENTRY_TYPES)})
     if data.get("version") != FILE_VERSION:
-        raise ValueError(f"its version is {data.get('version')!r}, but this version of KafkaLab supports {FILE_VERSION}")
+        raise ValueError(f"the file version is {data.get('version')!r}, but this version of KafkaLab supports {FILE_VERSION}")
     if entry.address:
         return entry
     given = _checked(data.get("options", {}), _OPTION_TYPES)
     given["data_dir"] = Path(given.get("data_dir", ""))
     if not given["data_dir"].is_absolute():
-        raise ValueError("it has neither an address nor an absolute path to a data directory")
+        raise ValueError("the file contains neither an address nor an absolute path to a data directory")
     given["racks"] = tuple(map(str, given.get("racks", ())))
     given["nodes"] = msgspec.convert(given.get("nodes", ()), tuple[NodeOptions, ...])
     given["config"] = {name: str(value) for name, value in given.get("config", {}).items()}
@@ -121,5 +121,5 @@ def _checked(data: object, types: dict[str, Any]) -> dict[str, Any]:
         raise ValueError("a JSON object was expected")
     for name in data.keys() & types.keys():
         if not isinstance(data[name], types[name]):
-            raise ValueError(f"{name} cannot be {data[name]!r}")
+            raise ValueError(f"{name} has the invalid value {data[name]!r}")
     return {name: value for name, value in data.items() if name in types}

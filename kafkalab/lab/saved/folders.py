@@ -123,7 +123,11 @@ def copy_cluster(source: Path, target: Path, progress: Progress) -> None:
 def _reject_links(paths: list[Path]) -> None:
     """Reject file system links. Otherwise, the linked data would be either missing from the copy or shared with the original cluster."""
     for path in filter(Path.is_symlink, paths):
-        raise HostError(translatable("{path} is a link. Move the linked files into the cluster's data directory first.").format(path=path))
+        raise HostError(
+            translatable("{path} is a link to another location. Move the linked files into the cluster's data directory first.").format(
+                path=path
+            )
+        )
 
 
 def _copy_file(source: Path, target: Path) -> Iterator[int]:

@@ -106,9 +106,9 @@ def password_of(login: Login) -> str:
     password = password or secrets.token_hex(16)
     if not _PASSWORD.fullmatch(password):
         raise HostError(
-            translatable("The password in {path} can have up to 200 ASCII characters, without spaces, quotes or backslashes.").format(
-                path=path
-            )
+            translatable(
+                "The password in {path} must be at most 200 ASCII characters long and must not contain spaces, quotes or backslashes."
+            ).format(path=path)
         )
     write_file(path, password.encode())
     return password

@@ -105,7 +105,9 @@ class EntryReader:
 
     def _lines(self) -> Iterator[str]:
         name = self._path.name
-        binary = translatable("{name} is not a text file. Unpack it, or save it as CSV or JSON Lines.").format(name=name)
+        binary = translatable("{name} is not a text file. Extract it if it is an archive, or save it as CSV or JSON Lines.").format(
+            name=name
+        )
         if self._start.startswith(_BINARY_STARTS):
             raise FormatError(binary)
         try:
@@ -126,7 +128,9 @@ class EntryReader:
     def _json_documents(self, lines: Iterator[str]) -> Iterator[Entry]:
         """Yield each item of a JSON array. Also accepts a sequence of multi-line JSON documents, such as the output of jq."""
         if self._size_bytes > DOCUMENT_BYTES_MAX:
-            raise FormatError(translatable("A file this large must have one JSON document per line. Convert it with jq -c."))
+            raise FormatError(
+                translatable("This file is too large to import as a single JSON document. Convert it to one document per line with jq -c.")
+            )
         text = "".join(lines).rstrip()
         at, end = len(text) - len(text.lstrip()), len(text)
         if text.startswith("[", at) and text.endswith("]"):

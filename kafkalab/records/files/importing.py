@@ -38,12 +38,14 @@ _DOUBTS_OF_LINES: Final = {
         "Some cells appear to have been reformatted by a spreadsheet (for example, 1.77234E+12). Lines: {lines}."
     ),
     Matter.LOCAL_TIMES: translatable("Timestamps without a time zone are read as local time. Lines: {lines}."),
-    Matter.EMPTY_VALUES: translatable("An empty value is a tombstone only if the value_encoding column is null. Lines: {lines}."),
+    Matter.EMPTY_VALUES: translatable(
+        "Empty values are imported as tombstones only if their value_encoding column is null. Lines: {lines}."
+    ),
     Matter.REWRITTEN_JSON: translatable(
         "The exporting tool reformatted whitespace or numbers in the JSON. Export raw data for an exact copy. Lines: {lines}."
     ),
 }
-_COMPRESSED: Final = translatable("Some records fit the topic's max.message.bytes only when compressed. Lines: {lines}.")
+_COMPRESSED: Final = translatable("Some records exceed the topic's max.message.bytes unless they are compressed. Lines: {lines}.")
 _LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}.")
 _REORDERED: Final = translatable("The records are written in the order of their offsets, not in the order of the file.")
 _SHOWN_ONLY: Final = translatable(
@@ -167,7 +169,9 @@ class RecordFile:
         if survey.layout is not RowLayout.RECORDS:
             survey.origin, self._is_sorted_first = "", False
         if self.options.key_field and survey.layout is not RowLayout.VALUES:
-            raise FileRefusal(Matter.LAYOUT, translatable("A key field requires importing the entire object or row as the record value."))
+            raise FileRefusal(
+                Matter.LAYOUT, translatable("A key field can only be used when each object or row is imported as the record value.")
+            )
         self._is_decided = True
 
     def _watched(self, entries: Iterable[Entry], tick: Callable[[], None]) -> Iterator[Entry]:
@@ -212,7 +216,10 @@ class RecordFile:
             if restore(origin, written, fields, self._encoded):
                 self._mark(Matter.REWRITTEN_JSON, entry.line)
         if "value" not in fields:
-            raise FileRefusal(Matter.LAYOUT, translatable("The record has no field “value”. Add it, or import the content as values."))
+            raise FileRefusal(
+                Matter.LAYOUT,
+                translatable("The record has no “value” field. Add the field, or import each object or row as a record value."),
+            )
         if self.survey.is_table:
             self._read_cells(fields, entry.line)
         if isinstance(topic := fields.get("topic"), str) and len(self._topics) <= _LISTED_MAX:
@@ -305,7 +312,7 @@ class RecordFile:
         if survey.is_table and survey.layout is RowLayout.VALUES:
             unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
             if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
-                text = translatable("These columns were specified as text columns but are not in the table: {names}.")
+                text = translatable("These text columns were not found in the table: {names}.")
                 survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_listed([brief(name, 30) for name in sorted(unknown)]))))
         for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)

@@ -17,7 +17,7 @@ from kafkalab.records.files.origins import origin_of, refuse_lossy_table
 
 _BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
 _RESEMBLES: Final = translatable(
-    "The field names suggest Kafka records, but the key or value is missing. Each entry is imported in full as a record value."
+    "The fields look like Kafka records, but the key or value field is missing. Each whole entry is imported as a record value."
 )
 
 
@@ -65,8 +65,7 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
         )
     elif records:
         message = translatable(
-            "Line {line} looks like a record with key and value, but line {other} does not. Each entry is imported in full as a "
-            "record value."
+            "Line {line} looks like a record with key and value, but line {other} does not. Each whole entry is imported as a record value."
         )
         doubt = message.format(line=record_line, other=other_line)
     elif wrapping_line:

@@ -102,7 +102,8 @@ def _lost(origin: Origin) -> FormatError:
 
 def _decoded(origin: Origin, encoding: str) -> FormatError:
     message = translatable(
-        "{program} has decoded this record from {encoding}. Choose a format to encode it with, or export the raw bytes instead."
+        "{program} exported this record in decoded form (originally {encoding}). Choose a format to re-encode it, or export the raw "
+        "bytes instead."
     )
     return FileRefusal(Matter.FORMAT, message.format(program=origin, encoding=brief(encoding, 40)))
 

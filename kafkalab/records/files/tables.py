@@ -118,8 +118,8 @@ def rows(lines: Iterator[str], table: Table) -> Iterator[tuple[int, dict[str, st
             if any(cell.strip() for cell in cells) and not is_header:
                 if len(cells) < width or any(cell.strip() for cell in cells[width:]):
                     message = translatable(
-                        "The row has {found} cells, but the table has {expected} columns. Check the delimiter, the quotes, "
-                        "and that the file is complete."
+                        "The row has {found} cells, but the table has {expected} columns. Check the delimiter and the quotes, and make "
+                        "sure that the file is complete."
                     )
                     raise at_line(line, FileRefusal(Matter.DELIMITER, message.format(found=len(cells), expected=width)))
                 yield line, {column: cell for column, name, cell in zip(columns, names, cells, strict=False) if name or cell}
@@ -179,7 +179,7 @@ def _find_delimiter(table: Table, head: Sequence[str], skipped: int, *, prefers_
     best, second = sorted(scores, key=lambda each: (scores[each][0], prefers_tab and each == "\t", each != ",", scores[each]))[:-3:-1]
     table.delimiter = best if scores[best][0] else "\t" if prefers_tab else ","
     if scores[best][0] == scores[second][0] > 0 and not (prefers_tab and best == "\t"):
-        message = translatable("Both “{sign}” and “{other}” could be the delimiter.")
+        message = translatable("The delimiter is ambiguous: it could be “{sign}” or “{other}”.")
         table.doubts.append((Matter.DELIMITER, message.format(sign=best.replace("\t", "\\t"), other=second.replace("\t", "\\t"))))
     elif not scores[best][0] and any(_is_in_each_line(sign, head[skipped:]) for sign in ": ~^\x01\x1f"):
         table.doubts.append((Matter.DELIMITER, translatable("No delimiter was found, so the table has one column.")))

@@ -101,7 +101,7 @@ class AvroSchema(Schema):
 
 def from_file(path: Path) -> Schema:
     """Load a schema file. Undefined types are looked up in the ``.avsc`` files in its directory and subdirectories."""
-    where_looked = translatable("Searched the .avsc files in the schema's directory and its subdirectories.")
+    where_looked = translatable("The type was not found in any .avsc file in the schema's directory or its subdirectories.")
     return AvroSchema(file_text(path), lambda: _neighbours(path), where_looked)
 
 

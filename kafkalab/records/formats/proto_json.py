@@ -204,7 +204,10 @@ class JsonConverter:
             data = None if kind is None else self._field(message, fields[kind], path)
             if kind == "number_value" and isinstance(data, str):
                 self._note(
-                    translatable("{field} is a number that JSON cannot represent. It is shown as text, and becomes text if it is edited."),
+                    translatable(
+                        "{field} is a number that JSON cannot represent. It is shown as a string and will be saved as a string if you "
+                        "edit the record."
+                    ),
                     path,
                 )
             return int(data) if isinstance(data, float) and data.is_integer() and abs(data) <= 2**53 else data

@@ -139,7 +139,8 @@ class SchemaRegistry:
             self._failures[None if isinstance(error, RegistryUnavailable) else key] = str(error)
             if len(self._failures) >= MISSES_MAX:
                 self._failures[None] = translatable(
-                    "Too many schema IDs were not found in the registry. Choose another format for these records."
+                    "Schema lookups were stopped because many of the schema IDs do not exist in the registry. Choose another format for "
+                    "these records."
                 )
             raise
 
@@ -194,7 +195,8 @@ class SchemaRegistry:
                 continue
             if len(references) >= REFERENCES_MAX or characters > SCHEMA_BYTES_MAX or time.monotonic() > deadline_s:
                 text = translatable(
-                    "The schema has more than {count} references, or they exceed {megabytes} MB or take over {seconds} s to load."
+                    "The schema's references could not be loaded. The limits are {count} references, {megabytes} MB and {seconds} s of "
+                    "loading time."
                 )
                 raise FormatError(text.format(count=REFERENCES_MAX, megabytes=SCHEMA_BYTES_MAX // 10**6, seconds=int(REFERENCES_TIMEOUT_S)))
             subject = reference["subject"] if _context(reference["subject"]) else context + reference["subject"]
@@ -239,7 +241,9 @@ class SchemaRegistry:
             raise RegistryUnavailable(translatable("Enter a registry URL such as http://host:8081.")) from None
         except OSError as error:
             reason = translatable("timed out") if isinstance(error, TimeoutError) else error.strerror or translatable("connection closed")
-            message = translatable("The registry at {url} is not responding ({reason}). Check the URL and that the registry is running.")
+            message = translatable(
+                "The registry at {url} is not responding ({reason}). Check the URL and make sure that the registry is running."
+            )
             raise RegistryUnavailable(message.format(url=url, reason=brief(reason))) from None
         except http.client.HTTPException:
             raise self._no_registry() from None

@@ -92,7 +92,7 @@ def invalid_schema(title: str, reason: object) -> FormatError:
 
 
 def no_example() -> FormatError:
-    return FormatError(translatable("Could not generate a reasonably small example for this schema. Enter the record manually."))
+    return FormatError(translatable("The example record for this schema would be too large to generate. Enter the record manually."))
 
 
 def file_bytes(path: Path) -> bytes:

@@ -30,8 +30,8 @@ THROTTLED_FETCHES_MAX: Final = 6
 """The maximum number of fetch attempts while the client is throttled. A throttled fetch returns no records. The quota normally recovers
 after two or three attempts, but takes longer if other clients share it.
 """
-NO_LEADER: Final = translatable("The partition has no leader. Start one of its brokers.")
-OVER_QUOTA: Final = translatable("The next batch exceeds this client's quota (consumer_byte_rate).")
+NO_LEADER: Final = translatable("The partition has no leader. Start a broker that hosts one of its replicas.")
+OVER_QUOTA: Final = translatable("The next batch could not be fetched because this client is throttled by a quota (consumer_byte_rate).")
 
 
 class OutOfRange(Exception):

@@ -37,9 +37,7 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
     try:
         if _may_grow(jmespath.compile(quoted).parsed):
             raise ValueError(
-                translatable(
-                    "The expression could take too long to evaluate. Do not build lists or objects, and call at most four functions."
-                )
+                translatable("It is too complex to evaluate. Remove any list or object constructors, and use at most four function calls.")
             )
         expression = jmespath.compile(re.sub(rf"{_QUOTED_PARTS}|`([^`]*)`", functions.in_place_of_literal, quoted))
         expression.search({}, options)

@@ -104,7 +104,7 @@ class Generator(NamedTuple):
 
 
 GENERATORS: Final = {
-    "seq": Generator("{{seq 1}}", translatable("Counts up from a number"), _sequence),
+    "seq": Generator("{{seq 1}}", translatable("A counter that starts at the given number"), _sequence),
     "int": Generator("{{int 1 100}}", translatable("A random whole number"), _integer),
     "decimal": Generator("{{decimal 0 100 2}}", translatable("A random number with decimal places"), _decimal),
     "choice": Generator("{{choice red green blue}}", translatable("A random word from the list"), _choice),

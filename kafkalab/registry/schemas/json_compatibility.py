@@ -153,7 +153,7 @@ class _Checker:
                 yield _Problem(f".{name}", "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL", text, {})
             elif problems and writer is ANYTHING:
                 text = translatable(
-                    "The property is restricted in {reader}, but {writer} allows any value for it (additionalProperties is not false)."
+                    "The property is restricted in {reader}, but can have any value in {writer} (additionalProperties is not false)."
                 )
                 yield _Problem(f".{name}", "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL", text, {})
             else:

@@ -51,7 +51,7 @@ def truncated_commit(stage: ScenarioStage) -> None:
     told = _committed(stage, second)
     stage.check(told == 13, f"the group's offset is 13, the last acknowledged one, not {told}")
     stage.tell(
-        translatable("broker {first} reconnects and truncates its log, and the request to commit offset 20 receives {answer}").format(
+        translatable("broker {first} reconnects and truncates its log, and the request to commit offset 20 returns {answer}").format(
             first=first, answer=NO_RESPONSE if answer is None else answer.name
         )
     )

@@ -271,7 +271,7 @@ def _expect(stage: ScenarioStage, written: Written | None, error: Errors, offset
 SCENARIOS: Final = (
     Scenario(
         "R10",
-        translatable("The last replica standing loses records in a power failure"),
+        translatable("The last in-sync replica loses records in a power failure"),
         "KIP-966",
         translatable("An eligible leader replica is elected instead of the replica that lost records. No acknowledged record is lost."),
         last_replica_standing,
@@ -302,7 +302,8 @@ SCENARIOS: Final = (
         translatable("An idempotent producer retries after a failover, a restart and the loss of producer snapshots"),
         "KIP-360, KAFKA-7190",
         translatable(
-            "Retries get their original offsets, a sequence gap gets OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record is duplicated."
+            "Retried batches return their original offsets, a sequence gap fails with OUT_OF_ORDER_SEQUENCE_NUMBER (45), and no record "
+            "is duplicated."
         ),
         idempotent_retry,
         Setup(brokers=2),

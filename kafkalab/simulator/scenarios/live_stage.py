@@ -220,7 +220,7 @@ def _exchange(connection: socket.socket, api_key: ApiKey, version: int, number: 
     connection.sendall(b"".join(codec.encode_request(api_key, version, number, CLIENT_ID, body)))
     (size,) = struct.unpack(">i", _read(connection, 4))
     if not 0 < size <= FRAME_BYTES_MAX:
-        raise codec.DecodeError(f"a response with an invalid size of {size} bytes")
+        raise codec.DecodeError(f"invalid response size of {size} bytes")
     frame = _read(connection, size)
     _, body_at = codec.read_response_header(api_key, version, frame)
     return codec.decode_response(api_key, version, frame, body_at)

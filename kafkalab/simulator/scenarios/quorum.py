@@ -164,8 +164,8 @@ SCENARIOS: Final = (
         translatable("A quorum minority is isolated, all controllers restart, and one controller falls far behind"),
         "KIP-595, KIP-630",
         translatable(
-            "A minority commits nothing, committed metadata survives a crash of all controllers, and a lagging controller "
-            "fetches a snapshot."
+            "A minority cannot commit changes, committed metadata survives a crash of all controllers, and a lagging controller catches up "
+            "from a snapshot."
         ),
         minority_and_snapshots,
         Setup(

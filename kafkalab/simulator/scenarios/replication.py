@@ -203,7 +203,8 @@ def elections_without_data(stage: ScenarioStage) -> None:
     check_epochs()
     stage.tell(
         translatable(
-            "looking up an empty leader epoch returns epoch {first} with end offset 2, even after broker {leader} appends new records"
+            "a lookup of a leader epoch without records returns epoch {first} and end offset 2, even after broker {leader} "
+            "appends new records"
         ).format(first=first, leader=leader)
     )
     stage.restart(1)
@@ -250,8 +251,8 @@ def diverging_fetch_moves_nothing(stage: ScenarioStage) -> None:
     stage.check(partition.isr == {1, 2}, "a fetch with a diverging epoch does not change the ISR")
     stage.tell(
         translatable(
-            "a fetch on behalf of broker 1 diverges from the log (offset 7, epoch {before}), so the leader requests truncation "
-            "to offset 2 and keeps the high watermark at 5"
+            "broker 1 sends a fetch (offset 7, epoch {before}) that does not match the leader's log, so the leader tells it to truncate to "
+            "offset 2 and keeps the high watermark at 5"
         ).format(before=before)
     )
     stage.resume(1)
@@ -392,7 +393,7 @@ PAIR: Final = Setup(brokers=2)
 SCENARIOS: Final = (
     Scenario(
         "R1",
-        translatable("A follower restarts with an old high watermark, and the leader dies"),
+        translatable("A follower restarts with a stale high watermark, and then the leader fails"),
         "KIP-101, KAFKA-1211",
         translatable("The follower does not truncate its log to its high watermark, and the acknowledged record survives."),
         follower_restarts_behind_the_high_watermark,

@@ -339,7 +339,7 @@ SCENARIOS: Final = (
         "R14",
         translatable("A producer resumes after another producer has started with the same transactional.id"),
         "KIP-98, KIP-588",
-        translatable("The old producer is fenced: nothing that it sends is appended or committed."),
+        translatable("The old producer is fenced: its writes and commits are rejected."),
         zombie,
         SETUP,
     ),

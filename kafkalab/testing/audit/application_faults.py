@@ -150,7 +150,9 @@ def _add_instance(testbed: Testbed, baseline: Run) -> Script:
         for row in testbed.rows:
             if row.error in _SHARED_INSTANCE_ID or (row.api == "InitProducerId" and row.transactional_id in transactional_ids):
                 config = "transactional.id" if row.transactional_id else "group.instance.id"
-                raise NotApplicable(f"Both instances use the same {config}. Add KAFKALAB_AUDIT_INSTANCE to it to test a second instance.")
+                raise NotApplicable(
+                    f"Both instances use the same {config}. Include KAFKALAB_AUDIT_INSTANCE in that config to test a second instance."
+                )
         return bool(member_ids() - first_members)
 
     def is_rebalanced() -> bool:

@@ -60,7 +60,7 @@ def parse_matchers(texts: Iterable[str]) -> dict[str, Matcher]:
             raise ValueError(f"Invalid --match {text!r}. Use key, value, count, a JSON field such as value.order.id, or header.NAME.")
         topic = found[1] or ANY_TOPIC
         if topic in matchers:
-            raise ValueError(f"--match {text!r} conflicts with an earlier --match. Give one field per topic, as TOPIC=FIELD.")
+            raise ValueError(f"--match {text!r} conflicts with an earlier --match. Specify one field per topic, as TOPIC=FIELD.")
         matchers[topic] = Matcher(*found[2].split(".", 1))
     return matchers
 

@@ -20,5 +20,5 @@ def replica_logs(gateway: CommandGateway) -> ClusterInterface:
     :raises HostError: for an attached cluster or a recording.
     """
     if not isinstance(host := gateway.host, ClusterInterface):
-        raise HostError(translatable("Replica files can only be read in a cluster that KafkaLab runs."))
+        raise HostError(translatable("Replica files can only be read in a cluster managed by KafkaLab."))
     return host

@@ -107,16 +107,16 @@ class SavedItems(QObject):
             data = None
         version, items = (data.get("version"), data.get("items")) if isinstance(data, dict) else (None, None)
         if isinstance(version, int) and version > FORMAT_VERSION:
-            raise _Unusable(tr("it was written by a newer version of KafkaLab (format {version})").format(version=version))
+            raise _Unusable(tr("the file was written by a newer version of KafkaLab (format {version})").format(version=version))
         if version != FORMAT_VERSION or not isinstance(items, dict):
-            raise _Unusable(tr("it is corrupt; fix or move the file"))
+            raise _Unusable(tr("the file is corrupt; fix it or move it elsewhere"))
         return items
 
     def _write(self) -> None:
         lock = QLockFile(f"{self.path}.lock")
         if not lock.tryLock(LOCK_TIMEOUT_MS):
             is_taken = lock.error() is QLockFile.LockError.LockFailedError
-            raise _Unusable(tr("another window is writing to it") if is_taken else tr("its directory is not writable"))
+            raise _Unusable(tr("another window is writing to the file") if is_taken else tr("the directory is not writable"))
         try:
             items = _changed(self._read(), self._unsaved)
             text = json.dumps({"version": FORMAT_VERSION, "items": items}, ensure_ascii=False, indent=2) + "\n"

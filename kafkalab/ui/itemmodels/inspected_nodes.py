@@ -74,8 +74,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         stale_leads = model.stale_leads(node.node_id)
         if stale_leads:
             tip = tr(
-                "the broker is isolated and unaware that it lost leadership, so clients with stale metadata still read from it and "
-                "write to it"
+                "the broker is isolated and has not detected that it lost leadership, so it still serves clients that have stale metadata"
             )
             facts.append(Fact(tr("stale leader of"), trn("{n} partition", "{n} partitions", stale_leads), Tone.WARN, tip=tip))
         if node.rack:

@@ -107,7 +107,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
         *stable_offset_facts(model, partition, now_ms),
     ]
     for replica in sorted(partition.replicas.values(), key=lambda item: (item.node_id != leader, item.role is ReplicaRole.OFFLINE)):
-        name = tr("log end of {id}").format(id=replica.node_id)
+        name = tr("log end on broker {id}").format(id=replica.node_id)
         end = format_offset(replica.log_end_offset)
         link = Link.node(replica.node_id)
         if replica.role is ReplicaRole.OFFLINE and model.no_leader is NO_LEADER_YET:
@@ -205,7 +205,7 @@ def _eligibility_facts(partition: Partition) -> list[Fact]:
     facts = []
     for label, ids, tone, tip in (
         (tr("eligible (ELR)"), partition.elr, Tone.WARN, ""),
-        (tr("last known leader"), partition.last_known_elr, Tone.WARN, tr("no other replica is known to have as many records")),
+        (tr("last known leader"), partition.last_known_elr, Tone.WARN, tr("no other replica is known to have more records")),
         (tr("adding"), partition.adding, Tone.ACCENT, tr("these replicas are catching up with the leader")),
         (tr("removing"), partition.removing, Tone.ACCENT, tr("these replicas are removed when the new replicas are in sync")),
     ):

@@ -97,7 +97,10 @@ def stable_offset_facts(model: ClusterModel, partition: Partition, now_ms: float
             )
         )
     else:
-        tip = tr("The coordinator ended the transaction, but this partition has no marker. Run kafka-transactions abort to write one.")
+        tip = tr(
+            "The coordinator ended the transaction, but this partition has no marker. Run kafka-transactions abort to write an "
+            "abort marker."
+        )
         facts.append(
             Fact(
                 tr("blocked by"),

@@ -78,7 +78,8 @@ def session_facts(model: ClusterModel, node: Node, now_ms: float) -> list[Fact]:
         facts.append(Fact(tr("controller epoch"), format_count(ensemble.controller_epoch), Tone.ACCENT, Link.controller()))
     elif belief is not None and belief.controller_id == node.node_id:
         tip = tr(
-            "This controller is unaware that it was replaced. ZooKeeper and the brokers reject its requests because its epoch is stale."
+            "This controller has not detected that it was replaced. ZooKeeper and the brokers reject its requests because its "
+            "epoch is stale."
         )
         facts.append(Fact(tr("stale controller epoch"), format_count(belief.controller_epoch), Tone.WARN, tip=tip))
     return facts

@@ -49,7 +49,10 @@ def _fact(metric: ClientMetric) -> Fact:
     value = _format(metric.value)
     tip = f"{metric.name} {labels}".strip()
     if metric.is_delta:
-        value, tip = f"{'+' if metric.value >= 0 else ''}{value}", tr("{metric}: the change since the previous push").format(metric=tip)
+        value, tip = (
+            f"{'+' if metric.value >= 0 else ''}{value}",
+            tr("{metric}: change since the previous report from the client").format(metric=tip),
+        )
     return Fact(f"{name} · {labels}" if labels else name, value, tip=tip)
 
 

@@ -18,7 +18,7 @@ DOCKER: Final = NAMES_IN_CONTAINERS[0]
 LINUX: Final = "linux"
 OWN_LISTENER: Final = "KAFKALAB"
 START: Final = "kafkalab app"
-OPEN_TIP: Final = translatable("▲ Any machine that can reach this one can connect, without authentication or encryption.")
+OPEN_TIP: Final = translatable("▲ Anyone with network access to this machine can connect without authentication or encryption.")
 OWN_SECURITY_TIP: Final = translatable("Clients also need security.protocol={protocol}, with your certificates and credentials.")
 
 
@@ -41,7 +41,7 @@ def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, 
     """
     if not listeners:
         return ()
-    here = WayIn(tr("This machine"), listeners[0].bootstrap_servers, tr("Any client, in any language."))
+    here = WayIn(tr("This machine"), listeners[0].bootstrap_servers, tr("Works with any Kafka client, in any programming language."))
     # Command-line options can configure only a single listener. Multiple listeners have to be configured in the settings.
     has_options = sum(listener.name != OWN_LISTENER for listener in listeners) == 1
     ways = (here, _container(listeners, platform), _other_machine(listeners, network_address))
@@ -77,7 +77,7 @@ def _other_machine(listeners: Sequence[ListenerReach], network_address: str | No
         return WayIn(origin, "", tr("Brokers only accept connections from this machine."), f"{START} --host 0.0.0.0")
     note = tr("Remote clients can reach the brokers, but the brokers advertise {host}.").format(host=_host(wide) or tr("no address"))
     if network_address is None:
-        return WayIn(origin, "", tr("{note} This machine is not on a network.").format(note=note))
+        return WayIn(origin, "", tr("{note} This machine is not connected to a network.").format(note=note))
     return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")
 
 
@@ -85,7 +85,7 @@ def _with_remedy(way: WayIn, has_options: bool) -> WayIn:
     if way.address or not way.command:
         return way
     if has_options:
-        return WayIn(way.origin, "", tr("{note} Start with:").format(note=way.note), way.command)
+        return WayIn(way.origin, "", tr("{note} To allow these clients, start KafkaLab with:").format(note=way.note), way.command)
     return WayIn(way.origin, "", tr("{note} Add a listener for these clients to listeners and advertised.listeners.").format(note=way.note))
 
 

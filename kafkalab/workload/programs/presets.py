@@ -113,7 +113,10 @@ PRESETS: Final = {
     ),
     "idle": ProgramPreset(
         translatable("An idle consumer"),
-        translatable("Four members share three partitions, so one is idle. It takes over when another stops, or 10 s after a crash."),
+        translatable(
+            "Four members share three partitions, so one is idle. The idle member takes over when another member stops, or 10 s after a "
+            "member crashes."
+        ),
         (
             *(
                 ProgramSpec(f"worker-{number}", "consumer", "demo-idle", {"group.id": "demo-workers"})
@@ -125,8 +128,8 @@ PRESETS: Final = {
     "queue": ProgramPreset(
         translatable("Work queue"),
         translatable(
-            "Six members of a share group consume from three partitions. The group's page shows which member holds which record. "
-            "Crash a member, and the others get its records."
+            "Six members of a share group consume from three partitions. The group's page shows which member holds which record. If a "
+            "member crashes, its records are redelivered to the other members."
         ),
         (
             *(ProgramSpec(f"cook-{number}", "consumer", "demo-queue", _SHARING) for number in range(1, 2 * PARTITIONS + 1)),

@@ -92,7 +92,7 @@ _PARTITIONING: Final = (
     ProgramSetting(
         "partition",
         "-1",
-        translatable("All records go to this partition. With -1, the partitioner chooses."),
+        translatable("The partition to send all records to (-1 = let the partitioner choose)."),
         bounds=(-1, INT_MAX),
         label=translatable("Fixed partition"),
     ),
@@ -200,7 +200,9 @@ _GROUP: Final = (
     ProgramSetting(
         "group.instance.id",
         "",
-        translatable("Optional. Makes the member static: it keeps its partitions if it restarts within the session timeout."),
+        translatable(
+            "Optional. Enables static membership, so the consumer keeps its partitions if it restarts within the session timeout."
+        ),
         when=_unless("group.protocol", "share"),
         is_optional=True,
     ),
@@ -230,7 +232,7 @@ _GROUP: Final = (
     ProgramSetting(
         "session.timeout.ms",
         "10000",
-        translatable("A crashed member keeps its partitions for this long."),
+        translatable("How long a crashed member keeps its partitions before they are reassigned."),
         bounds=(1, 300_000),
         when=_with("group.protocol", "classic"),
     ),
@@ -253,7 +255,7 @@ _HANDLING: Final = (
     ProgramSetting(
         "isolation.level",
         "read_committed",
-        translatable("read_committed skips aborted transactions and waits for open ones."),
+        translatable("read_committed skips aborted transactions and waits for open transactions to complete."),
         ("read_committed", "read_uncommitted"),
         when=_unless("group.protocol", "share"),
     ),
@@ -293,7 +295,7 @@ _ACKNOWLEDGING: Final = (
     ProgramSetting(
         "renews_locks",
         "false",
-        translatable("Between records, the consumer renews its locks if half of the lock duration has passed."),
+        translatable("The consumer renews its locks between records once half of the lock duration has passed."),
         _FLAG,
         label=translatable("Renew locks"),
         when=_with("group.protocol", "share"),

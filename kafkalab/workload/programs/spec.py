@@ -98,7 +98,7 @@ class ProgramSpec:
 
     def _producer_conflicts(self) -> Iterator[tuple[str, str]]:
         if self.text("enable.idempotence") == "true":
-            needs = translatable("Idempotence needs {condition}. Change this, or set enable.idempotence to false.")
+            needs = translatable("Idempotence requires {condition}. Change this setting, or set enable.idempotence to false.")
             if self.text("acks") != "all":
                 yield "acks", needs.format(condition="acks=all")
             if not self.number("retries"):
@@ -106,7 +106,7 @@ class ProgramSpec:
             if self.number("max.in.flight") > IDEMPOTENT_IN_FLIGHT_MAX:
                 yield "max.in.flight", needs.format(condition=f"max.in.flight ≤ {IDEMPOTENT_IN_FLIGHT_MAX}")
         elif self.number("transaction_records"):
-            yield "enable.idempotence", translatable("Transactions need {condition}.").format(condition="enable.idempotence=true")
+            yield "enable.idempotence", translatable("Transactions require {condition}.").format(condition="enable.idempotence=true")
         yield from self._below("linger.ms", "delivery.timeout.ms")
         if self.number("transaction_records"):
             yield from self._below("linger.ms", "transaction.timeout.ms")
@@ -128,7 +128,7 @@ class ProgramSpec:
         if self.text("copy_to") and self.text("enable.auto.commit") == "true":
             yield (
                 "enable.auto.commit",
-                translatable("Set this to false: an offset must not be committed before the record has been copied."),
+                translatable("Auto-commit must be disabled so that an offset is not committed before its record has been copied."),
             )
 
     def _below(self, name: str, limit: str) -> Iterator[tuple[str, str]]:

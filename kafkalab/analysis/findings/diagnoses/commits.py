@@ -289,8 +289,8 @@ class AssignedTwice(ClientDiagnosis):
             readers, other_readers = self._readers(source, part, end), self._readers(other, part, end)
             if readers and other_readers and len(readers | other_readers) > 1:
                 text = translatable(
-                    "{client} fetched the same records of {partition} as another consumer. Both commit offsets for group {group} "
-                    "without joining it."
+                    "{client} fetched the same records from {partition} as another consumer. Both consumers commit offsets for group "
+                    "{group} without joining the group."
                 ).format(client=seen.client, partition=part, group=group)
                 self.report(seen.client, text, subject=group, group=group, topic=part.topic, proof=[before.request, seen.id])
 

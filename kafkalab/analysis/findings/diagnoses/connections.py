@@ -245,7 +245,7 @@ class FormerLeader(ClientDiagnosis):
     """Detects a client that keeps sending requests for a partition to a broker that is not the partition's leader."""
 
     kind = "former-leader"
-    title = translatable("Requests to a former leader")
+    title = translatable("Requests sent to a former leader")
     explains = ("NOT_LEADER_OR_FOLLOWER",)
     advice = translatable("After this error, a client must refresh its metadata and switch to the new leader. Check {setting}.")
     setting = "metadata.max.age.ms"
@@ -281,7 +281,7 @@ class RemovedVersion(ClientDiagnosis):
     """Detects requests that use an API version that was removed in Kafka 4.0 (KIP-896)."""
 
     kind = "removed-version"
-    title = translatable("Version removed in Kafka 4")
+    title = translatable("API version removed in Kafka 4")
     explains = ("rejected-connection", "reconnect-storm")
     advice = translatable("Upgrade the client library. Kafka 4 requires the protocol versions of Kafka 2.1 or later.")
     apis = (CLOSED,)

@@ -42,8 +42,8 @@ class SlowFetch(ClientDiagnosis):
             held_ms = min(row.timing.waiting_ms, seen.at_ms + row.latency_ms - first.max_timestamp)
             if first.max_timestamp >= 0 and held_ms >= DELAY_MS_MIN and first.size_bytes < seen.request.min_bytes:
                 text = translatable(
-                    "Records from {topic} reached {client} up to {span} late, because it asks the broker to wait for {size:,} bytes "
-                    "({setting}) or for {wait} ({wait_setting})."
+                    "Records from {topic} reached {client} up to {span} late, because the consumer asks the broker to wait until {size:,} "
+                    "bytes are available ({setting}) or {wait} has passed ({wait_setting})."
                 ).format(
                     topic=part.topic,
                     client=seen.client,
@@ -71,7 +71,7 @@ class SlowSend(ClientDiagnosis):
 
     kind = "slow-send"
     title = translatable("Records delayed in the producer")
-    advice = translatable("Lower {setting}. If it is already low, check whether blocking code keeps the producer from running.")
+    advice = translatable("Lower {setting}. If it is already low, check whether blocking code is stalling the producer.")
     setting = "linger.ms"
     severity = "hint"
     explained_by = (*REJECTIONS, "throttled")

@@ -120,8 +120,8 @@ class MaxPollInterval(_Removal):
                 self._report(member, text, member.heartbeat)
             elif step.is_late and member.connection in self.cluster.connections and self.cluster.calm_ms > member.rebalance_timeout_ms:
                 text = translatable(
-                    "{client} was removed from group {group} because it did not respond to a rebalance within its rebalance "
-                    "timeout ({limit}). It was probably busy processing records."
+                    "{client} was removed from group {group} because it did not respond to a rebalance within its rebalance timeout "
+                    "({limit}). The consumer was probably busy processing records."
                 )
                 self._report(member, text, member.heartbeat)
 
@@ -212,7 +212,7 @@ class MissedHeartbeats(_Removal):
                 text = translatable("{client} was removed from group {group}: the coordinator received no heartbeat for {span}.")
                 if self.cluster.library(member.client) == KAFKAJS:
                     advice = translatable(
-                        "KafkaJS sends no heartbeats while a handler runs. Call heartbeat() in it, or increase {setting}."
+                        "KafkaJS sends no heartbeats while a handler runs. Call heartbeat() from the handler, or increase {setting}."
                     )
             elif member.instance_id is not None:
                 continue  # This member is expected to close without leaving the group.
@@ -221,7 +221,8 @@ class MissedHeartbeats(_Removal):
                 advice = _CLOSE
                 if self.cluster.is_streams_application(member.group):
                     advice = translatable(
-                        "Kafka Streams may stay in its group even after close(). Its tasks are then not reassigned until {setting} expires."
+                        "A Kafka Streams instance may stay in its group even after close(). In that case, its tasks are not reassigned "
+                        "until {setting} expires."
                     )
             self.report(
                 member.client,
@@ -367,7 +368,7 @@ class DifferentSubscriptions(ClientDiagnosis):
             for client, member in odd.items():
                 if str(client) == str(other.client):
                     text = translatable(
-                        "In group {group}, one consumer of {client} subscribes to {topics}, but another subscribes to {other_topics}."
+                        "In group {group}, one consumer in {client} subscribes to {topics}, but another subscribes to {other_topics}."
                     )
                     advice = translatable("Use a separate {setting} for each subscription, or subscribe all consumers to the same topics.")
                 else:
@@ -407,7 +408,7 @@ class GroupIdReused(ClientDiagnosis):
                 first = members[0]
                 if member.client.application != first.client.application and (topics := member.topics & first.topics):
                     text = translatable(
-                        "{client} and {other} are both in group {group}, so each record of {topics} reaches only one of them."
+                        "{client} and {other} are both in group {group}, so each record in {topics} reaches only one of them."
                     )
                     text = text.format(client=member.client, other=first.client, group=name, topics=listed(sorted(topics)))
                     self.report(member.client, text, subject=name, group=name, proof=[first.join, member.join])

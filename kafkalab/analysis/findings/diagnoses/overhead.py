@@ -71,8 +71,8 @@ class ClientPerTask(ClientDiagnosis):
             burst.sums["connections"] += 1
             if burst.sums["connections"] >= self.CONNECTIONS_MIN:
                 text = translatable(
-                    "{client} sent its {api} requests over {count} successive connections within {span}. It probably creates a "
-                    "client for each task. Earlier connections left open: {open}."
+                    "{client} opened {count} connections in a row within {span} to send {api} requests. It probably creates a client for "
+                    "each task. Earlier connections still open: {open}."
                 ).format(
                     client=row.application,
                     api=row.api,

@@ -22,7 +22,7 @@ _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zs
 """The codecs for which some libraries need an additional package. Every library supports gzip."""
 _RANDOM_PART: Final = re.compile(r"(?=[0-9a-f.-]*\d)[0-9a-f.-]{8,}")
 _HANDLE_BAD_RECORDS: Final = translatable(
-    "The consumer probably fails on that record. Catch the error, then skip the record or send it to a dead-letter topic."
+    "The consumer probably fails to process that record. Catch the error, then skip the record or send it to a dead-letter topic."
 )
 _COMMIT_NEXT_OFFSET: Final = translatable(
     "Only the last record is uncommitted. If you commit offsets manually, commit the offset of the last processed record plus one."
@@ -232,7 +232,7 @@ class LagAtExit(_ProgressDiagnosis):
         if not stalled and not is_off_by_one:
             return
         progress, inspection = self._main_suspect(reading, stalled or committed)
-        text = translatable("{client} exited with a lag of {lag:,} in {partition}. Its committed offset stayed at {offset}.").format(
+        text = translatable("{client} exited with a lag of {lag:,} on {partition}. Its committed offset stayed at {offset}.").format(
             client=client_key(progress.client),
             lag=progress.lag,
             partition=f"{reading.topic}-{progress.partition}",
@@ -249,7 +249,9 @@ class CommitsPastEnd(_ProgressDiagnosis):
 
     kind = "commits-past-end"
     title = translatable("Committed offset beyond log end")
-    advice = translatable("The next run will skip records or reset its offset. Commit each partition's last processed offset plus one.")
+    advice = translatable(
+        "On its next run, the consumer will skip records or reset its offset. Commit each partition's last processed offset plus one."
+    )
     explains = ("lag-at-exit",)
 
     def review(self) -> None:
@@ -322,7 +324,9 @@ class SameRecordsEachStart(_ProgressDiagnosis):
         )
         advice = None
         if progress.ignores_commits:
-            advice = translatable("The group has a later committed offset. Unless the replay is intended, do not seek at startup.")
+            advice = translatable(
+                "The group's committed offset is ahead of this position. Do not seek at startup unless you want to reprocess records."
+            )
         elif inspection.odd is not None:
             text, advice = joined((text, inspection.odd.description), " "), _HANDLE_BAD_RECORDS
         elif _is_off_by_one(progress):

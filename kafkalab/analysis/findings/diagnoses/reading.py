@@ -182,7 +182,7 @@ class SameOffset(ClientDiagnosis):
     """Detects a consumer that repeatedly fetches the records at the same offset."""
 
     kind = "same-offset"
-    title = translatable("Stuck on one offset")
+    title = translatable("Stuck at the same offset")
     explains = ("never-commits",)
     advice = translatable("Inspect the record. Limit the number of retries, then skip the record or send it to a dead-letter topic.")
     lasts_ms = 15_000

@@ -97,7 +97,8 @@ class NotCopartitioned(_NotReady):
         advice = None
         if detail.startswith("Existing topic"):
             advice = translatable(
-                "An internal topic was created with a different partition count. Delete the group and its internal topics."
+                "An internal topic already exists with a different partition count than the topology requires. Delete the group and its "
+                "internal topics."
             )
         self.report(client, text, subject=group, group=group, proof=[seen.id], advice=advice)
 
@@ -181,8 +182,8 @@ class LongRestore(_StreamThreadDiagnosis):
         before = self._since_ms.get(name, {})
         since_ms = self._since_ms[name] = {member_id: before.get(member_id, cluster.now_ms) for member_id in by_member}
         text = translatable(
-            "{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks "
-            "are blocked until it finishes: {tasks}."
+            "{client} in application {group} has been restoring {topics} for {span}, with {left} offsets remaining. These tasks are "
+            "blocked until the restore finishes: {tasks}."
         )
         return {
             member.member_id: text.format(

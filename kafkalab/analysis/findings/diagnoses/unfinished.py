@@ -284,7 +284,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
         for session in consumer.sessions if "committed" not in consumer.instance.milestones else ():
             group = session.group
             if session.protocol == "share" and group in consumer.fetched and consumer.fetched[group].total():
-                text = translatable("{client} exited without acknowledging any record, so share group {group} will deliver them again.")
+                text = translatable("{client} exited without acknowledging any records, so share group {group} will redeliver them.")
                 advice = translatable("Acknowledge the records and commit the acknowledgments before exiting.")
                 self.report(
                     client, text.format(client=client, group=group), subject=group, group=group, advice=advice, proof=_proof(consumer)

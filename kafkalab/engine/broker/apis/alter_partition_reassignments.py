@@ -64,7 +64,7 @@ def _plan(controller: QuorumController, request: AlterPartitionReassignmentsRequ
             "responses": responses,
         },
         records=records,
-        cause=translatable("its replicas were reassigned"),
+        cause=translatable("the partition's replicas were reassigned"),
     )
 
 

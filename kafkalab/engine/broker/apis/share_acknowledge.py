@@ -24,7 +24,7 @@ def handle(services: BrokerServices, ctx: RequestContext[ShareAcknowledgeRespons
     """Respond once the share coordinator has stored the acknowledgements."""
     group_id, member_id = member_of(services, ctx, request)
     if request.share_session_epoch == OPENING_EPOCH:
-        raise ApiError(Errors.INVALID_SHARE_SESSION_EPOCH, "Only ShareFetch can open a share session.")
+        raise ApiError(Errors.INVALID_SHARE_SESSION_EPOCH, "A share session can only be opened by a ShareFetch request.")
     session = services.share_leader.session(group_id, member_id, request.share_session_epoch)
 
     def respond(outcomes: Outcomes) -> None:

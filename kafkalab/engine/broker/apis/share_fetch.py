@@ -36,7 +36,7 @@ def handle(services: BrokerServices, ctx: RequestContext[ShareFetchResponse.Body
     """Respond once the acknowledgements are stored and either ``min_bytes`` are available or ``max_wait`` has elapsed."""
     group_id, member_id = member_of(services, ctx, request)
     if request.is_renew_ack and (request.max_bytes or request.min_bytes or request.max_records or request.max_wait):
-        raise ApiError(Errors.INVALID_REQUEST, "With IsRenewAck, MaxBytes, MinBytes, MaxRecords and MaxWaitMs must be 0.")
+        raise ApiError(Errors.INVALID_REQUEST, "MaxBytes, MinBytes, MaxRecords and MaxWaitMs must be 0 when IsRenewAck is set.")
     if request.share_acquire_mode not in (BATCH_OPTIMIZED, RECORD_LIMIT):
         raise ApiError(Errors.INVALID_REQUEST, f"The acquire mode {request.share_acquire_mode} is unknown.")
     if request.share_session_epoch != OPENING_EPOCH:

@@ -227,7 +227,7 @@ class BrokerConfig:
             value = self._values[broker_name]
             if value is not None:
                 return value * factor if factor != 1 and isinstance(value, int) else value
-        raise AssertionError(f"no broker setting gives {topic_name} a value")
+        raise AssertionError(f"no broker config provides a value for {topic_name}")
 
     def topic_default(self, topic_name: str) -> ConfigValue:
         """Return this node's default for a topic config, which applies unless a topic overrides it."""

@@ -200,7 +200,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "group.streams.num.standby.replicas": "How many standby replicas each task of a streams group has.",
         "group.streams.max.standby.replicas": "The maximum number of standby replicas that a streams group can configure.",
         "group.streams.initial.rebalance.delay.ms": translatable(
-            "How long an empty streams group waits for more members before its first rebalance."
+            "How long an empty streams group waits for more members to join before its first rebalance."
         ),
         "group.streams.assignor.offload.enable": "Whether assignments of streams groups are computed in another thread.",
         "group.streams.assignment.interval.ms": "The minimum time between assignment updates for a streams group.",

@@ -120,7 +120,7 @@ def _parse_match(text: str) -> tuple[str, Callable[[str], bool]]:
     if len(parts) != 2 or parts[0].strip() not in MATCHED_PROPERTIES:
         raise ApiError(
             Errors.INVALID_CONFIG,
-            f"`{text}` in match is not of the form property=pattern with one of the properties {', '.join(MATCHED_PROPERTIES)}.",
+            f"Invalid match entry `{text}`. Use property=pattern, where property is one of {', '.join(MATCHED_PROPERTIES)}.",
         )
     try:
         return parts[0].strip(), pattern(parts[1].strip())

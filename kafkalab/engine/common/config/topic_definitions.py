@@ -97,7 +97,7 @@ TOPIC_DEFINITIONS: Final = (
         _LONG,
         _LONG_MAX,
         Range(0),
-        doc=translatable("Flush the log to disk at least this often. By default the operating system decides."),
+        doc=translatable("The maximum time between flushes of the log to disk. By default, flushing is left to the operating system."),
     ),
     _t(
         "follower.replication.throttled.replicas",
@@ -206,7 +206,7 @@ TOPIC_DEFINITIONS: Final = (
         _LONG,
         "-1",
         Range(-1),
-        doc=translatable("The number of bytes that must be written after a segment before it is copied to remote storage."),
+        doc=translatable("A segment is copied to remote storage once this many bytes of newer data have been written to the log."),
     ),
     _t("remote.copy.lag.ms", _LONG, "0", Range(-1), doc=translatable("The age at which a segment is copied to remote storage.")),
     _t(

@@ -445,7 +445,7 @@ class ClassicGroups:
         self._timers.cancel(("join", group.group_id))
         missing = [member for member in group.not_yet_rejoined() if not member.is_static]
         for member in missing:
-            removal = translatable("it did not rejoin before the rebalance timeout")
+            removal = translatable("the member did not rejoin before the rebalance timeout")
             self.telemetry.member_gone(group, member.member_id, removal, is_late=True)
             group.remove(member.member_id)
             self._timers.cancel(("session", group.group_id, member.member_id))
@@ -459,7 +459,7 @@ class ClassicGroups:
             self.telemetry.state_changed(group, translatable("no members remain"))
             return Result([generation_record(group, {})])
         names = ", ".join(member_name(member) for member in missing)
-        cause = translatable("{members} did not join in time").format(members=names) if missing else translatable("every member joined")
+        cause = translatable("{members} did not join in time").format(members=names) if missing else translatable("all members joined")
         self.telemetry.state_changed(group, cause)
         for member in list(group.members.values()):
             group.pending_sync.add(member.member_id)
@@ -500,7 +500,7 @@ class ClassicGroups:
                 self._synced(group, member.member_id)
                 respond(sync_response(group, member))
             case GroupState.EMPTY | GroupState.DEAD:
-                raise AssertionError("a group with members is neither empty nor dead")
+                raise AssertionError("a group with members must not be in the Empty or Dead state")
         return None
 
     def _synced(self, group: ClassicGroup, member_id: str) -> None:

@@ -237,7 +237,9 @@ class GroupShard:
                 emptied.append(
                     (
                         group,
-                        translatable("its offsets expired") if expired else translatable("it has neither members nor committed offsets"),
+                        translatable("the group's offsets expired")
+                        if expired
+                        else translatable("the group has no members and no committed offsets"),
                     )
                 )
             checked += 1 + len(self.committed.of_group(group_id))

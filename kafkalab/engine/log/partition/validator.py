@@ -177,7 +177,7 @@ def check_leader_batches(data: bytes | memoryview, next_offset: int, tp: TopicPa
     for pos, header in iter_headers(data):
         validate(data, pos, header)
         if header.base_offset < next_offset:
-            raise UnexpectedOffset(f"{tp}: offset {header.base_offset} follows offset {next_offset - 1}")
+            raise UnexpectedOffset(f"{tp}: out-of-order offset {header.base_offset} after offset {next_offset - 1}")
         next_offset = header.next_offset
         if next_offset > LONG_MAX:
             raise UnexpectedOffset(f"{tp}: offset overflow after offset {header.last_offset}")

@@ -68,7 +68,7 @@ class TransactionIndex:
         :raises CorruptTransactionIndex: if the file is invalid.
         """
         if len(content) % TRANSACTION_ENTRY_BYTES:
-            raise CorruptTransactionIndex(f"{len(content)} bytes are not a multiple of {TRANSACTION_ENTRY_BYTES}")
+            raise CorruptTransactionIndex(f"the file size ({len(content)} bytes) is not a multiple of {TRANSACTION_ENTRY_BYTES}")
         entries: list[AbortedTransaction] = []
         last_offset = base_offset - 1
         for version, *fields in _ENTRY.iter_unpack(content):
@@ -76,7 +76,7 @@ class TransactionIndex:
             if version > _VERSION:
                 raise CorruptTransactionIndex(f"an entry has unsupported version {version} (expected {_VERSION})")
             if entry.last_offset <= last_offset:
-                raise CorruptTransactionIndex(f"a marker at offset {entry.last_offset} follows offset {last_offset}")
+                raise CorruptTransactionIndex(f"out-of-order marker at offset {entry.last_offset} after offset {last_offset}")
             last_offset = entry.last_offset
             entries.append(entry)
         return cls(entries)

@@ -124,7 +124,9 @@ class MigratingMembership(ZooKeeperMembership):
         those partitions.
         """
         if self._logs.directories.failures:
-            self._context.fail(translatable("a log directory failed, and brokers cannot report this to the controllers during a migration"))
+            self._context.fail(
+                translatable("a log directory failed, and brokers cannot report such failures to the controllers during a migration")
+            )
 
     def begin_controlled_shutdown(self, on_stopped: Callable[[], None]) -> None:
         self._leaving = (self.receiver.is_kraft_controller, on_stopped)

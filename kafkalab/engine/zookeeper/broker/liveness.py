@@ -35,7 +35,7 @@ from kafkalab.engine.protocol.metadata_records import (
 from kafkalab.engine.zookeeper.znodes import paths
 from kafkalab.engine.zookeeper.znodes.tree import CopiedTree, CopiedZnode
 
-SESSION_ENDED: Final = translatable("its ZooKeeper session has ended")
+SESSION_ENDED: Final = translatable("the broker's ZooKeeper session has ended")
 NO_EPOCH: Final = -1
 
 LiveBrokers = Mapping[int, RegisterBrokerRecord]

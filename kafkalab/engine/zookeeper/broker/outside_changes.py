@@ -236,7 +236,7 @@ class OutsideChanges:
             if not any(partition.is_reassigning for key in listed if (partition := self._image.partition(*key))):
                 writer.remove(paths.REASSIGN_PARTITIONS)
 
-        return Plan(records=records, cause=translatable("its replicas were reassigned"), on_committed=finish)
+        return Plan(records=records, cause=translatable("the partition's replicas were reassigned"), on_committed=finish)
 
     def _plan_preferred(self, writer: ZnodeWriter) -> Plan:
         changes = [

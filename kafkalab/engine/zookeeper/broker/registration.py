@@ -27,7 +27,9 @@ from kafkalab.engine.zookeeper.znodes.values import broker_value
 log = logging.getLogger(logger_name(__name__))
 
 RETRY_BACKOFF_MS: Final = 1_000.0
-NO_ZOOKEEPER: Final = translatable("Timed out waiting for a connection to ZooKeeper at {address}. Start it, or check zookeeper.connect.")
+NO_ZOOKEEPER: Final = translatable(
+    "Timed out waiting for a connection to ZooKeeper at {address}. Start ZooKeeper, or check zookeeper.connect."
+)
 
 
 def connection_timeout_ms(config: BrokerConfig) -> int:

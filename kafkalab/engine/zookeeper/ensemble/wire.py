@@ -271,7 +271,7 @@ class JuteReader:
         try:
             values = layout.unpack_from(self.data, self.at)
         except struct.error:
-            raise ZkMalformed("the message ends too early") from None
+            raise ZkMalformed("the message is truncated") from None
         self.at += layout.size
         return values
 
@@ -328,7 +328,7 @@ class JuteReader:
         results = []
         while not (header := self.unpack(_MULTI_HEADER))[1]:
             if header[0] != OpCode.ERROR and header[0] not in MULTI_OPERATIONS:
-                raise ZkMalformed(f"a multi cannot have a result of opcode {header[0]}")
+                raise ZkMalformed(f"a multi response contains the invalid opcode {header[0]}")
             results.append(ZkReply(OpCode.ERROR, self.integer()) if header[0] == OpCode.ERROR else self.reply(header[0]))
         return tuple(results)
 
@@ -489,7 +489,7 @@ class ZkFrames:
             return None
         size = INT.unpack_from(buffer)[0]
         if not 0 <= size <= self._size_max:
-            raise ZkMalformed(f"a frame of {size} bytes is outside the limit of {self._size_max} (jute.maxbuffer)")
+            raise ZkMalformed(f"a frame of {size} bytes is not within the size limit of {self._size_max} (jute.maxbuffer)")
         end = INT.size + size
         if len(buffer) < end:
             return None

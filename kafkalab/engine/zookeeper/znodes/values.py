@@ -170,7 +170,7 @@ def broker_of(name: str, data: bytes | None, czxid: int) -> RegisterBrokerRecord
             BrokerEndpoint(name=listener, host=host.strip("[]"), port=number(int(port), 0, 65_535), security_protocol=int(protocol))
         )
     if not points or str(int(name)) != name:
-        raise ValueError("not a registration")
+        raise ValueError("not a valid broker registration")
     rack = fields.get("rack")
     return RegisterBrokerRecord(
         broker_id=number(int(name)),

@@ -129,10 +129,16 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
     for member in selection.members:
         _check_outside_config(member, report)
         if member.image.is_redpanda:
-            text = translatable("A Kafka broker replaces Redpanda in {service}. Only its addresses and node ID are used.")
+            text = translatable(
+                "Service {service} runs as a Kafka broker instead of Redpanda. Only the service's addresses and node ID are used."
+            )
             report.warn(text.format(service=member.service.name))
     if (override := override_file(project.files[0])) and override not in project.files:
-        report.warn(translatable("{path} is not applied. To apply it, pass its directory to --compose.").format(path=override))
+        report.warn(
+            translatable("The file {path} was not applied. To apply it, pass the directory that contains it to --compose.").format(
+                path=override
+            )
+        )
 
 
 def _check_outside_config(member: Member, report: Report) -> None:
@@ -290,7 +296,7 @@ def _kafka_version(selection: Selection, report: Report) -> str | None:
     if selection.on_zookeeper:
         version = release_on_zookeeper(version).name
     if version != ".".join(map(str, release)):
-        text = translatable("The Kafka version in {image} is not available, so clients see Kafka {version}.")
+        text = translatable("The Kafka version of image {image} is not supported, so the brokers emulate Kafka {version}.")
         report.warn(text.format(image=image, version=version))
     report.use(translatable("Kafka version"), f"{version} ({image})")
     return version
@@ -316,7 +322,11 @@ def _topics(options: ClusterOptions, selection: Selection, report: Report) -> tu
         try:
             topic = parse_topic(text, on_zookeeper=selection.on_zookeeper)
         except ValueError as e:
-            reason = translatable("Its definition depends on a shell variable. Add it with --topic.") if "$" in text else str(e)
+            reason = (
+                translatable("The topic definition depends on a shell variable. Create the topic with --topic instead.")
+                if "$" in text
+                else str(e)
+            )
             report.warn(translatable("A topic defined by {service} is skipped. {reason}").format(service=service.name, reason=reason))
             continue
         if topic.name in given or topic.name in topics:

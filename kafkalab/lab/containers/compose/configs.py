@@ -86,7 +86,7 @@ def _is_within_kraft_bounds(key: str, value: str, report: Report) -> bool:
         check_kraft_bounds({key: value})
     except ConfigError as e:
         report.warn(
-            translatable("{key} keeps its default because KRaft mode only accepts values that are valid in Kafka 4. {reason}").format(
+            translatable("{key} is left at its default because KRaft mode only accepts values that are valid in Kafka 4. {reason}").format(
                 key=key, reason=e
             )
         )
@@ -111,7 +111,9 @@ def shared_configs(brokers: Sequence[Mapping[str, str]], report: Report) -> dict
                 shared.setdefault(key, value)
                 if not is_same:
                     report.warn(
-                        translatable("The brokers have different values for {key}. All of them use the first value.").format(key=key)
+                        translatable("The brokers define different values for {key}. The first value is used for all brokers.").format(
+                            key=key
+                        )
                     )
     return shared
 

@@ -191,8 +191,8 @@ def _obstacle(listener: _Listener, config: Mapping[str, str], unavailable: Colle
         needed += [key for key in missing if "sasl." in key.removeprefix(prefix)]
     if needed:
         text = translatable(
-            "Listener {listener} cannot be opened, because KafkaLab does not use the containers' files or hosts. "
-            "Set {keys} and any passwords with --config."
+            "Listener {listener} cannot be opened because it depends on files or hosts that are only available in the containers. Set "
+            "{keys} and any passwords with --config."
         )
         return text.format(listener=listener.name, keys=", ".join(needed))
     has_users = any(key.startswith(prefix) and key.endswith(JAAS_CONFIG) for key in config)

@@ -18,9 +18,11 @@ _CAUSES: Final = {
     "not_loaded": translatable("the node had not loaded the ACLs yet"),
 }
 _HINTS: Final = {
-    AclOperation.DESCRIBE: translatable("Clients need Describe first, and usually Read or Write next. Both Read and Write imply Describe."),
+    AclOperation.DESCRIBE: translatable(
+        "Clients first need the Describe permission, and usually also Read or Write. Granting Read or Write also grants Describe."
+    ),
     AclOperation.IDEMPOTENT_WRITE: translatable(
-        "This operation is also allowed by Write permission on any topic. Producers need that permission anyway."
+        "Write permission on any topic also allows this operation. Producers already need that permission."
     ),
     AclOperation.CLUSTER_ACTION: translatable("Only brokers and controllers need this permission. Add their principal to super.users."),
 }
@@ -65,7 +67,7 @@ class AclVerdict(NamedTuple):
     def advice(self) -> str:
         """The suggested fix, or a note on what has changed since the denial."""
         if self.deciding is not None:
-            text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("The request is denied as long as this ACL exists: {acl}")
+            text = tr("✓ Allowed now by: {acl}") if self.is_allowed_now else tr("The request is denied until this ACL is removed: {acl}")
             return text.format(acl=acl_words(self.deciding))
         if self.refusal.cause == "not_loaded":
             return tr(
@@ -75,7 +77,7 @@ class AclVerdict(NamedTuple):
         if self.remedy is None:
             return tr("Cannot suggest an ACL because the name is empty, a wildcard, unprintable or too long.")
         if self.refusal.acl is not None:
-            return tr("The ACL that denied this request has been removed, but no ACL allows it yet.")
+            return tr("The ACL that denied this request has been removed, but there is still no ACL that allows the request.")
         action = self.refusal.action
         if action.operation is AclOperation.DESCRIBE and self.refusal.api not in ("Metadata", "FindCoordinator"):
             return ""

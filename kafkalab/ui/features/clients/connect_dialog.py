@@ -83,6 +83,6 @@ class ConnectDialog(FormDialog):
     def _box(self, words: str, name: str, tip: str, theme: Theme) -> CopyBox:
         made = CopyBox()
         made.set_theme(theme)
-        made.set_words(words, name=tr("{name}, {words}: copy").format(name=name, words=words), tip=f"{tip}\n" + tr("Click to copy"))
+        made.set_words(words, name=tr("Copy {name}: {words}").format(name=name, words=words), tip=f"{tip}\n" + tr("Click to copy"))
         self.boxes.append(made)
         return made

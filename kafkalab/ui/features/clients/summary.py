@@ -63,7 +63,7 @@ def facts_of(entry: ClientEntry, cluster: ClusterModel) -> list[tuple[str, str]]
     if (written := entry.written) is not None:
         facts.append((tr("writes"), f"{join_names(entry.writes, NAMES_SHOWN_MAX)} · {acks_words(written.acks)}"))
         producer = tr("{id}, epoch {epoch}").format(id=written.producer_id, epoch=format_offset(written.producer_epoch))
-        facts.append((tr("producer id"), producer if written.producer_id >= 0 else tr("none: not idempotent")))
+        facts.append((tr("producer id"), producer if written.producer_id >= 0 else tr("none (not idempotent)")))
         facts += [
             ("transactional.id", name)
             for name, transaction in cluster.transactions.items()

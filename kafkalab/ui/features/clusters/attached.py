@@ -23,7 +23,7 @@ _NO_PAGE: Final = {
     ),
     "metadata_log": translatable("Brokers do not serve the metadata log to clients."),
     CLIENTS: translatable("The client list is not available for attached clusters. See Groups for consumer group members."),
-    REQUESTS: translatable("Requests cannot be captured on attached clusters. Connect your client to a cluster that KafkaLab runs."),
+    REQUESTS: translatable("Requests cannot be captured on attached clusters. Connect your client to a cluster managed by KafkaLab."),
 }
 _NEED_NODES: Final = (
     "node.",
@@ -71,9 +71,9 @@ class AttachedWindow(QObject):
         if name.startswith(_NEED_NODES) or (kind == "command" and command not in CLIENT_COMMANDS):
             return tr(NEEDS_OWN_CLUSTER)
         if kind == "traffic":
-            return tr("Demo traffic is only available on clusters that KafkaLab runs.")
+            return tr("Demo traffic is only available on clusters managed by KafkaLab.")
         if name == "clients.connect":
-            return tr("Clients use the address in the top bar. Other listeners of this cluster are unknown.")
+            return tr("Clients connect to the address in the top bar. KafkaLab cannot detect the cluster's other listeners.")
         return why_read_only(self._cluster.attachment) if name.startswith(_CHANGE) else ""
 
     def _follow_contact(self) -> None:

@@ -258,7 +258,7 @@ class DeleteForm(_LibraryForm):
             self.with_files.setEnabled(False)
             self.note.setText(tr("The default cluster stays in the list, and starts empty next time."))
         elif has_files:
-            self.note.setText(tr("Files in the directory that the cluster did not create are kept."))
+            self.note.setText(tr("Only files created by the cluster are deleted. Other files in the directory are kept."))
         else:
             self.note.setText(tr("This only removes the cluster from the list."))
 

@@ -111,7 +111,7 @@ class ConnectorActions:
             if connector.is_sink
             else tr("{name} will read its source again from the beginning. Its topics may receive every record twice.")
         )
-        note = f"{effect.format(name=connector.name)} {tr('The connector stops during the reset, then returns to its previous state.')}"
+        note = f"{effect.format(name=connector.name)} {tr('The connector stops during the reset and then returns to its previous state.')}"
         self._ask(tr("Reset offsets"), note, lambda api: api.reset_offsets(connector.name))
 
     def _ask_to_delete(self, connector: Connector) -> None:

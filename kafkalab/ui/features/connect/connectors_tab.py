@@ -88,7 +88,9 @@ class ConnectorsTab(StageView):
         self.full = QWidget()
         both = splitter(Qt.Orientation.Vertical, (card(self._button_row(), self.table), 4), (lower, 5))
         vbox(both, on=self.full, margins=(DOCK_PADDING, 10, DOCK_PADDING, DOCK_PADDING))
-        sentence = tr("Kafka Connect copies records between topics and files, databases and other systems. Its workers appear here.")
+        sentence = tr(
+            "Kafka Connect copies data between Kafka topics and external systems, such as files and databases. Connect workers appear here."
+        )
         self.no_worker = EmptyState(sentence, context.registry[START_WORKER])
         self.no_connector = EmptyState(tr("No connectors yet."), context.registry["connect.create"])
         self.waiting = EmptyState(tr("Waiting for the worker…"))

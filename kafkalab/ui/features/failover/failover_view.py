@@ -197,7 +197,7 @@ class FailoverView(TimeView):
             draw_text(
                 painter,
                 middle,
-                tr("Partition leaders and periods without a leader appear here once a topic exists."),
+                tr("Once a topic exists, this view shows each partition's leaders over time and any periods without a leader."),
                 ui_font(),
                 theme.muted,
                 CENTRE,
@@ -270,7 +270,7 @@ class FailoverView(TimeView):
         """Return a description of the worst interruption in the visible time range, and whether any interruption occurred."""
         gap, where = self._longest_gap()
         if where is not None:
-            return tr("longest leaderless gap {span}").format(span=format_seconds(gap)), True
+            return tr("longest time without a leader {span}").format(span=format_seconds(gap)), True
         right = self.right_ms
         gap = self.model.failover.longest_quorum_gap(right - self.span_ms, right)
         if gap > 0:
@@ -279,7 +279,7 @@ class FailoverView(TimeView):
         return (
             (tr("longest replication stall {span}").format(span=format_seconds(wait)), True)
             if wait > 0
-            else (tr("no leaderless gap"), False)
+            else (tr("no leaderless periods"), False)
         )
 
     def _draw_grid(self, painter: QPainter) -> None:
@@ -435,8 +435,8 @@ class FailoverView(TimeView):
         for part in sections(start_ms, now, rest.waits, now):
             self._lay_section(sheet, rest.leader, part, y, affected)
         name = trn(
-            "{n} partition led by broker {id} with no leader change",
-            "{n} partitions led by broker {id} with no leader change",
+            "{n} partition led by broker {id} the whole time",
+            "{n} partitions led by broker {id} the whole time",
             len(rest.partitions),
             id=rest.leader,
         )
@@ -471,7 +471,11 @@ class FailoverView(TimeView):
 
     def _note_band(self, rect: QRectF, band: Band, link: Link, what: str, name: str) -> None:
         leader = name[:1].upper() + name[1:]
-        state = tr("{what}: no leader").format(what=what) if band.is_gap else tr("{what}: {leader} leads").format(what=what, leader=leader)
+        state = (
+            tr("{what}: no leader").format(what=what)
+            if band.is_gap
+            else tr("{what}: the leader is {leader}").format(what=what, leader=leader)
+        )
 
         def tip() -> str:
             now = self.model.now_ms
@@ -564,6 +568,6 @@ def wait_tip(wait: Wait, name: str, now_ms: float) -> str:
     headline = tr("Replication stalled on {name} from {time} until {end}").format(
         name=name, time=format_clock(wait.start_ms), end=_end(wait)
     )
-    why = tr("in the ISR but not fetching: broker {ids}").format(ids=_ids(wait)) if wait.silent else tr("its followers did not keep up")
+    why = tr("in the ISR but not fetching: broker {ids}").format(ids=_ids(wait)) if wait.silent else tr("the followers could not keep up")
     effect = tr("A stall delays consumers and acks=all writes. Writes with acks=1 are still acknowledged.")
     return f"{headline}\n{format_ms(wait.until(now_ms) - wait.start_ms)} · {why}\n{effect}"

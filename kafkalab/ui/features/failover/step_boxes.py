@@ -30,7 +30,7 @@ def draw_steps(painter: QPainter, area: QRectF, headline: str, steps: list[Failo
     """Draw the steps and return the hit regions of the completed steps. Clicking a step explains its cause."""
     small, figures, strong = ui_font(tokens.FONT_SECONDARY_PX), mono_font(tokens.FONT_SECONDARY_PX), ui_font(semibold=True)
     if not steps:
-        words = tr("When the controller changes, the steps of its failover appear here.")
+        words = tr("The failover steps appear here when the controller changes.")
         draw_text(painter, area, words, ui_font(), theme.muted, CENTRE)
         return []
     draw_text(painter, line_rect(area.left(), area.top() + 10, area.width()), headline, ui_font(13, semibold=True), theme.text)

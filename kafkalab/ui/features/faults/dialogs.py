@@ -48,7 +48,7 @@ _BUTTONS: Final[Mapping[str, str]] = {
 }
 _NOTES: Final[Mapping[str, str]] = {
     ISOLATE: translatable(
-        "Connections stay open, but all packets are dropped, including those that close a connection. Both sides eventually time out."
+        "Connections stay open, but all packets are dropped, including TCP FIN and RST packets. Both sides eventually time out."
     ),
     CUT: translatable("Drops all packets in one direction only. Requests get no response, so both sides eventually time out."),
     DELAY: translatable("Adds the given delay ± jitter to all traffic. Data still arrives in order."),
@@ -157,8 +157,8 @@ class DiskDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, node: Node) -> None:
         note = tr(
-            "A log directory goes offline when a write to it fails. The node stops when all its log directories are offline. "
-            "After healing the disk, restart the node to use the directory again."
+            "A log directory goes offline when a write to it fails. The node stops when all its log directories are offline. After "
+            "clearing the disk fault, restart the node to bring the directory back online."
         )
         super().__init__(context, tr("Inject a disk fault on {name}").format(name=node.name), tr("Inject"), note, width=WIDTH)
         self._node_id = node.node_id

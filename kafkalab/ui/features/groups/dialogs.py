@@ -37,7 +37,9 @@ class RemoveMembersDialog(ChangeDialog):
 
     def check(self) -> None:
         freed = [tp for member in self._group.members if self.member.currentData() in (None, member.member_id) for tp in member.assignment]
-        self.effect.setText(tr("This unassigns {partitions}.").format(partitions=partition_words(freed)) if freed else "")
+        self.effect.setText(
+            tr("The following partitions will be revoked: {partitions}.").format(partitions=partition_words(freed)) if freed else ""
+        )
         super().check()
 
 

@@ -38,10 +38,12 @@ def _of_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnos
     name = group.group_id
     if group.is_orphaned:
         whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("", actions=(why,))
-        return Diagnosis(tr("{group} has no coordinator: it cannot commit or rebalance.").format(group=name), whole.headline, whole.actions)
+        return Diagnosis(
+            tr("{group} has no coordinator, so it cannot commit offsets or rebalance.").format(group=name), whole.headline, whole.actions
+        )
     read = (partition for tp in group.partitions if (partition := cluster.partition(*tp)) is not None)
     if group.members and (offline := [str(state.topic_partition) for state in read if state.is_leaderless]):
-        headline = tr("{group} cannot read {partitions}: there is no leader.").format(group=name, partitions=join_names(offline))
+        headline = tr("{group} cannot read {partitions} because no leader is available.").format(group=name, partitions=join_names(offline))
         whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("")
         return Diagnosis(headline, whole.headline, whole.actions)
     return None
@@ -94,8 +96,8 @@ def _without_members(cluster: ClusterModel, group: Group) -> Diagnosis | None:
     )
     if unread and not group.is_share_type:
         cause = tr(
-            "Records in {partitions} are not counted because there is no committed offset. auto.offset.reset determines where "
-            "consumers start."
+            "The lag does not include {partitions}, for which no offset has been committed. auto.offset.reset determines where consumers "
+            "start reading."
         ).format(partitions=join_names(sorted(str(partition.topic_partition) for partition in unread)))
     return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)
 

@@ -101,5 +101,5 @@ class InFlightTab(StageView):
         omitted = sum(flight.omitted for flight in flights.values())
         self.panel.set_rows(rows, trn("{n} more range not shown", "{n} more ranges not shown", omitted) if omitted else "")
         counts = counts_words(*(flight.counts for flight in flights.values()))
-        self.counts.setText(tr("Since the current leaders started serving this group: {counts}").format(counts=counts))
+        self.counts.setText(tr("Totals since the current partition leaders started serving this group: {counts}").format(counts=counts))
         self.counts.setVisible(bool(counts))

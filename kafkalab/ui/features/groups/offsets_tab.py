@@ -76,7 +76,7 @@ _COLUMNS: Final[tuple[Column[OffsetRow], ...]] = (
         lambda row: format_offset(row.lag),
         lambda row: row.lag,
         mono=True,
-        tip=translatable("While you preview a reset, this column shows the resulting lag"),
+        tip=translatable("Shows the resulting lag when you preview an offset reset"),
     ),
     Column(
         translatable("Log start"), lambda row: format_offset(row.log.start), lambda row: row.log.start, mono=True, tone=lambda _: Tone.MUTED

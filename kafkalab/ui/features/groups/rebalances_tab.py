@@ -86,7 +86,7 @@ class RebalancesTab(StageView):
         change = tr("epoch {old} → {new}") if group.is_consumer_type else tr("generation {old} → {new}")
         if shown.ended_ms is None:
             return tr("in progress")
-        when = tr("end not observed") if shown.is_cut_short else format_ago(self._cluster.now_ms - shown.ended_ms)
+        when = tr("end time unknown") if shown.is_cut_short else format_ago(self._cluster.now_ms - shown.ended_ms)
         return f"{change.format(old=shown.old_generation, new=shown.generation)} · {when}"
 
     def _history(self) -> tuple[list[Rebalance], int]:

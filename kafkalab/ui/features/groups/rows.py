@@ -74,7 +74,7 @@ COLUMNS: Final[tuple[Column[Group], ...]] = (
         lambda row: format_count(row.lag) if _has_lag(row) else UNKNOWN,
         lambda row: row.lag,
         mono=True,
-        tip=translatable("Records between the committed offsets and the high watermarks"),
+        tip=translatable("Number of records between the committed offsets and the high watermarks"),
     ),
     Column(
         translatable("Behind"),

@@ -68,7 +68,7 @@ class ScenarioPanel(QWidget):
                 tr("Previous step"),
                 lambda: stepper.go_to(stepper.index - 1),
                 shortcut="Ctrl+F7",
-                why_not=lambda: "" if stepper.index > 0 else tr("This is the first step."),
+                why_not=lambda: "" if stepper.index > 0 else tr("You are already at the first step of the scenario."),
             ),
             action(
                 "scenario.play",
@@ -82,7 +82,7 @@ class ScenarioPanel(QWidget):
                 tr("Next step"),
                 lambda: stepper.go_to(stepper.index + 1),
                 shortcut="Ctrl+F9",
-                why_not=lambda: tr("The scenario has ended.") if stepper.is_at_end else "",
+                why_not=lambda: tr("You are already at the last step of the scenario.") if stepper.is_at_end else "",
             ),
         )
 
@@ -132,7 +132,7 @@ class ScenarioPanel(QWidget):
         if not self.stepper.is_at_end:
             verdict = "○", "muted", tr("Result")
         elif violation is None:
-            verdict = "✓", "ok", tr("The guarantee held.")
+            verdict = "✓", "ok", tr("The guarantee was upheld.")
         else:
             verdict = "✕", "error", tr("The guarantee was violated: {violation}").format(violation=violation)
         self.rows[-1].show_state(*verdict, is_current=self.stepper.is_at_end)

@@ -50,7 +50,7 @@ class Equivalents(QWidget):
         self.code.setPlaceholderText(
             tr("This step has no equivalent commands in the selected format. Try the other format.")
             if is_other
-            else tr("This step has nothing to run.")
+            else tr("This step has no commands to run.")
         )
         self.copy.setEnabled(bool(text))
         self.copy.setText(tr("Copy"))

@@ -211,7 +211,7 @@ class Guide(QObject):
                 tr("Next mystery") if (following or entry).is_mystery else tr("Next lesson"),
                 partial(course.start_asked.emit, following),
                 tip="" if following is None else following.title,
-                why_not=lambda: tr("You have reached the end of the list.") if following is None else "",
+                why_not=lambda: tr("This is the last lesson or exercise in the list.") if following is None else "",
             ),
             action("lesson.leave", tr("Back to my cluster"), self.leave_asked.emit, tip=tr("Ends the lesson and deletes its cluster")),
         )

@@ -119,7 +119,7 @@ class LessonPanel(QWidget):
             else:
                 parts += self._done_row(step) if step.is_done else [marked("○", "muted", words(step.title, "muted"))]
         if all(step.is_done for step in view.steps):
-            parts.append(self._notice(words(tr("You have finished."), "strong"), "ok", "lesson.following", "lesson.leave"))
+            parts.append(self._notice(words(tr("You have completed all steps."), "strong"), "ok", "lesson.following", "lesson.leave"))
         self._replace(parts)
 
     def focus_next_control(self) -> None:
@@ -134,7 +134,13 @@ class LessonPanel(QWidget):
         parts: list[QWidget] = []
         if view.surprise and view.surprise != self.dismissed:
             content = QWidget()
-            vbox(words(tr("Something unexpected happened."), "strong"), self._prose(view.surprise), on=content, margins=0, spacing=4)
+            vbox(
+                words(tr("The cluster is not in the state that the lesson expects."), "strong"),
+                self._prose(view.surprise),
+                on=content,
+                margins=0,
+                spacing=4,
+            )
             parts.append(self._notice(content, "warn", "lesson.go_on", "lesson.restart"))
         if view.phase is Phase.PREPARING:
             step, text = view.step, tr("Setting up this step…") if view.index else tr("Setting up the lesson's cluster…")

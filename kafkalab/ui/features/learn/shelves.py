@@ -78,7 +78,7 @@ class Shelf(QWidget):
     def _tile(self, entry: LessonEntry, problem: str) -> Tile:
         course = self._course
         if problem:
-            tile = Tile(entry.title or entry.path.name, f"✕ {problem}", tr("Correct the file, then click here."), tone="error")
+            tile = Tile(entry.title or entry.path.name, f"✕ {problem}", tr("Fix the file, then click here to reload it."), tone="error")
         else:
             is_done = course.is_done(entry)
             facts = facts_of(course, entry) + (f" · {tr('done')}" if is_done else "")

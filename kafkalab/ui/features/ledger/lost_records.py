@@ -82,8 +82,8 @@ class LostRecords(QWidget):
         self.model.set_rows(records)
         if not records:
             text = tr(
-                "These records are not in the captured requests. Capture was off, the requests were evicted, or only their headers "
-                "were kept."
+                "These records were not found in the captured requests. Either request capture was off, the requests were evicted from the "
+                "buffer, or only their headers were captured."
             )
         elif len(records) < entry.records:
             text = tr("{shown} of {total} lost records, from the captured requests").format(

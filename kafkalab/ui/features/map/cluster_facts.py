@@ -46,7 +46,7 @@ def _node_words(model: ClusterModel, node: Node) -> str:
         return model.role_of_server(node)[0] if node.is_zookeeper else _member_words(model, node.node_id)
     session = model.session_sign_of(node, model.now_ms)
     parts = (
-        tr("leads {leads} of {hosts}").format(leads=node.leads, hosts=node.hosts),
+        tr("leader for {leads} of {hosts} partitions").format(leads=node.leads, hosts=node.hosts),
         tr("controller") if node.node_id == model.ensemble.controller_id else "",
         "" if session is None else session.words,
     )

@@ -38,7 +38,7 @@ def hexagon_region(place: HexPlace, model: ClusterModel) -> HitRegion:
 def card_regions(card: CardPlace, model: ClusterModel) -> Iterator[HitRegion]:
     """The hit regions of a broker, and of the replicas and topics on its card."""
     node = card.node
-    name = tr("{node}, {state}, leads {leads} of {hosts}").format(
+    name = tr("{node}, {state}, leader for {leads} of {hosts} partitions").format(
         node=node.name, state=NODE_SIGNS[node.state].word, leads=node.leads, hosts=node.hosts
     )
     yield HitRegion(card.rect, node.link, Shape.CARD, name, partial(broker_tip, model, node.node_id))

@@ -53,8 +53,8 @@ class Rates(StageView):
     def __init__(self, cluster: ClusterModel) -> None:
         super().__init__()
         self._cluster = cluster
-        self._in = _Rate(tr("in", "traffic"), tr("Record bytes from producers"))
-        self._out = _Rate(tr("out", "traffic"), tr("Record bytes to consumers"))
+        self._in = _Rate(tr("in", "traffic"), tr("Bytes of record data received from producers"))
+        self._out = _Rate(tr("out", "traffic"), tr("Bytes of record data sent to consumers"))
         # In a narrow window, let this widget shrink to leave room for the tabs.
         self.setMinimumWidth(1)
         hbox(self._in, self._out, on=self, margins=(0, 0, 0, 2), spacing=16)

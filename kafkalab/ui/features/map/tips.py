@@ -34,7 +34,7 @@ def controller_tip(model: ClusterModel, node_id: int) -> str:
         )
         if member.snapshot_end_offset >= 0:
             lines.append(
-                tr("newest snapshot ends at {snapshot_end_offset}, epoch {snapshot_epoch}").format(
+                tr("latest snapshot ends at offset {snapshot_end_offset}, epoch {snapshot_epoch}").format(
                     snapshot_end_offset=format_offset(member.snapshot_end_offset), snapshot_epoch=member.snapshot_epoch
                 )
             )

@@ -290,7 +290,10 @@ class Tour(QDockWidget):
         )
         if (followed := self._flow.followed) is None:
             return TourWords(tr("Follow a record"), text, remark=tr("Send a record or click one to follow it."))
-        remark = tr("The outlined record is at offset {offset} of partition {partition}. Its steps are listed below the diagram.")
+        remark = tr(
+            "The outlined record is at offset {offset} of partition {partition}. Each step of its path through the cluster is listed below "
+            "the diagram."
+        )
         remark = remark.format(partition=followed[0], offset=followed[1])
         return TourWords(tr("Follow a record"), text, tr("Replay slowly"), self._flow.replay, remark)
 
@@ -312,7 +315,9 @@ class Tour(QDockWidget):
         if (broker := spare_broker(cluster, self._leader_id())) is None:
             text = tr("This step is skipped because a failover requires a healthy cluster with a topic and a spare broker.")
             return TourWords(tr("Kill a broker"), text)
-        text = tr("Kill {node} to simulate a crash, and watch the leaders (★) on its card. The tour restarts the broker afterward.")
+        text = tr(
+            "Kill {node} to simulate a crash, and watch leadership (★) move to other brokers. The tour restarts the broker afterward."
+        )
         if broker.node_id == self._leader_id():
             text = tr(
                 "The leader of this record's partition is {node}. Kill it to simulate a crash, and watch the star (★) and the arrows. "
@@ -330,7 +335,10 @@ class Tour(QDockWidget):
                 "moved to in-sync replicas, and clients switch over automatically."
             )
             return TourWords(tr("New leaders were elected"), text.format(node=node.name))
-        text = tr("The partitions it led are unavailable for reads and writes. Failover starts when its ZooKeeper session expires.")
+        text = tr(
+            "The partitions that this broker led are unavailable for reads and writes. Failover starts when the broker's ZooKeeper "
+            "session expires."
+        )
         return TourWords(tr("The broker is down"), text, remark=tr("The broker's card shows the time until its session expires."))
 
     def _of_killed(self, node: Node) -> TourWords:
@@ -341,8 +349,8 @@ class Tour(QDockWidget):
             )
             return TourWords(tr("New leaders were elected"), text.format(node=node.name))
         text = tr(
-            "The partitions it led are unavailable for reads and writes. The controller has not detected the failure and is still "
-            "waiting for a heartbeat."
+            "The partitions that this broker led are unavailable for reads and writes. The controller has not detected the failure and is "
+            "still waiting for a heartbeat."
         )
         left_s = ceil((node.since_ms + self._session_ms - self._context.cluster.now_ms) / 1000)
         remark = (

@@ -99,14 +99,14 @@ class MigrationOutline:
         """Describe ZooKeeper's current role."""
         if self.is_final:
             return (
-                tr("No longer receives updates.")
+                tr("ZooKeeper no longer receives metadata updates.")
                 if self._modes.ensemble
                 else tr("Stopped. Its files are still in the cluster's data directory.")
             )
         if not self.is_copied:
             return tr("Stores the metadata. One of the brokers acts as the controller.")
         if self._driver is None or self._driver.zookeeper_offset < 0:
-            return tr("Stores a copy, which may be missing the latest changes.")
+            return tr("Stores a copy of the metadata, which may be missing the latest changes.")
         text = tr("Synchronized up to offset {offset} of {latest}.")
         return text.format(offset=self._driver.zookeeper_offset, latest=self._driver.kraft_offset)
 
@@ -159,8 +159,8 @@ class MigrationOutline:
             MigrationStage(
                 tr("The metadata is copied"),
                 tr(
-                    "The active KRaft controller takes over the /controller znode and copies the metadata from ZooKeeper to its log "
-                    "in one transaction."
+                    "The active KRaft controller takes over the /controller znode and copies the metadata from ZooKeeper to the metadata "
+                    "log in a single transaction."
                 ),
                 self.is_copied,
                 dots(*words_of(copied, self._say).details) if copied is not None and self.is_copied else "",

@@ -32,7 +32,7 @@ class RemoveBrokerDialog(ChangeDialog):
         if crowded is not None:
             calls = [call("add_broker", node.rack), removal]
             self._steps = Several(calls, tr("Replace {node}").format(node=node.name), "; ".join(command.python for command in calls))
-            text = tr("Topic {topic} has a replica on every broker, so this broker must be replaced with a new one.")
+            text = tr("Topic {topic} has a replica on every broker. To remove this broker, you must replace it with a new one.")
             self.form.addRow(label(text.format(topic=crowded.topic), "warn", wrap=True))
 
     def read(self) -> Call | Several:

@@ -99,7 +99,7 @@ class ProgramDialog(FormDialog):
         topic = cluster.topics.get(spec.topic)
         partitions = PARTITIONS if topic is None else len(topic.partitions)
         if spec.kind == "producer" and spec.number("partition") >= partitions:
-            return {"partition": tr("The topic's last partition is {partition}.").format(partition=partitions - 1)}
+            return {"partition": tr("The topic's highest partition number is {partition}.").format(partition=partitions - 1)}
         return {}
 
     def read(self) -> ProgramSpec:

@@ -132,7 +132,7 @@ class _Actions:
         return "" if self._programs.state_of(program) in states else tr("The client is not running.")
 
     def _why_not_own(self) -> str:
-        return "" if self._context.cluster.attachment is None else tr("Only available on clusters that KafkaLab runs.")
+        return "" if self._context.cluster.attachment is None else tr("Only available on clusters managed by KafkaLab.")
 
     def _why_no_preset(self, preset: ProgramPreset) -> str:
         return self._why_not_own() or self._programs.why_not_start(len(preset.programs))

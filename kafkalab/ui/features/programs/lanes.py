@@ -46,9 +46,9 @@ class Lanes(QWidget):
         if not report.partitions:
             self._caption = tr("No partitions are assigned to this member.") if report.is_joined else ""
         elif program.spec.kind == "producer":
-            self._caption = tr("Delivered records in the order sent, newest on the right")
+            self._caption = tr("Delivered records in the order they were sent (newest on the right)")
         else:
-            self._caption = tr("Records in the order read, newest on the right")
+            self._caption = tr("Records in the order they were read (newest on the right)")
         self.setMinimumHeight(LANE_HEIGHT * (1 + len(self._partitions)))
         self.setAccessibleDescription("; ".join(map(self._describe, self._partitions[:LANES_DESCRIBED_MAX])) or self._caption)
         self.update()

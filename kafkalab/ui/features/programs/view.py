@@ -96,7 +96,7 @@ class ProgramsView(StageView):
                 lambda program: lost_of(program, cluster),
                 mono=True,
                 tone=lambda program: Tone.ERROR if lost_of(program, cluster) else Tone.MUTED,
-                tip=tr("Acknowledged, but missing from the current leader's log."),
+                tip=tr("These records were acknowledged but are missing from the current leader's log."),
             ),
             Column(
                 tr("Buffer"),

@@ -160,7 +160,7 @@ class RecordDetail(QWidget):
         self._stack.setCurrentWidget({HEX: self.hex, TREE: self.tree}.get(form, self.text))
         if content.problem:
             return f"▲ {tr_message(content.problem)}"
-        cut = tr("Showing the first {count} characters. To get the full value, switch to Hex, or copy or save it.")
+        cut = tr("Showing the first {count} characters. To see the full value, switch to Hex, copy the value, or save it to a file.")
         return cut.format(count=format_count(TEXT_CHARACTERS)) if len(text) > TEXT_CHARACTERS else ""
 
 

@@ -30,7 +30,10 @@ STANDINGS: Final = {
         "○",
         translatable("undecided"),
         "warn",
-        translatable("This record's transaction, or an earlier one, was still open when the record was read. Reload to see the outcome."),
+        translatable(
+            "This transaction or an earlier transaction was still open when the record was read. Reload to see whether the record "
+            "was committed."
+        ),
     ),
     Standing.CONTROL: StandingWords(
         "●", translatable("control record"), "accent", translatable("Kafka wrote this control record. Consumers do not receive it.")
@@ -76,7 +79,7 @@ def warning(query: RecordQuery, status: Status) -> str:
         names = join_names([f"{query.topic}-{partition}" for partition, _ in status.problems])
         return tr("Records from {partitions} are not shown: {reason}").format(partitions=names, reason=tr_message(status.problems[0][1]))
     if status.is_full:
-        return tr("The list is full. Narrow the search, start at another offset or time, or export the records.")
+        return tr("The list has reached its size limit. Narrow the search, start at another offset or time, or export the records.")
     if status.left_out:
         return trn(
             "Live tail skipped {n} record to keep up. Reload to see it.",
@@ -91,11 +94,11 @@ def why_empty(query: RecordQuery, status: Status) -> str:
     if status.error or (status.problems and not status.total):
         return ""
     if status.has_more:
-        return tr("Stopped before any records were found.")
+        return tr("The search was stopped before any records were found.")
     if status.total and query.filter:
         if status.passed < status.total:
             return tr("No matches in the records searched so far.")
         return tr("No matching records. Enter text, a /regular expression/, or a condition such as value.amount > 100.")
     if query.start in (Start.OFFSET, Start.TIME):
         return tr("There are no records at or after this position. Choose an earlier offset or time.")
-    return tr("There are no records here yet. Write one, or start a producer.")
+    return tr("There are no records here yet. Write a record, or start a producer.")

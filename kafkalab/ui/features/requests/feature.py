@@ -125,7 +125,7 @@ class _Requests:
             (
                 "requests.follow_rebalance",
                 tr("Follow rebalance"),
-                tr("Shows the requests of all members in this rebalance or the preceding one"),
+                tr("Shows the requests of all members during the current or most recent rebalance"),
                 tr("Select a request from a group member, such as JoinGroup or Heartbeat."),
             ),
             (

@@ -24,7 +24,7 @@ EXAMPLES: Final = {
     "error:any": translatable("Error responses"),
     "is:undelivered": translatable("Undelivered responses"),
     "Produce,OffsetCommit": translatable("Specific APIs"),
-    "!Fetch": translatable("All but one API"),
+    "!Fetch": translatable("Exclude an API"),
     "latency>100": translatable("Slower than 100 ms"),
     "app:*": translatable("An application (* is a wildcard)"),
     "client:*": translatable("A client ID"),

@@ -44,7 +44,7 @@ class RuleCard(QFrame):
         self.sentence = ElidedLabel(tr_message(rule_words(state.rule)))
         self.hits = label("", "muted")
         self.copy = LinkLabel(tr("Copy as a test"))
-        self.copy.setToolTip(tr("Copies a test that adds this rule, in the language that you choose."))
+        self.copy.setToolTip(tr("Copies test code that adds this rule. You can choose the programming language."))
         self.copy.clicked.connect(self._offer_languages)
         self.edit = LinkLabel(tr("Edit…"))
         self.edit.clicked.connect(self._edit)

@@ -52,7 +52,7 @@ class HeldRow(NamedTuple):
 
 
 def _patience(row: HeldRow) -> str:
-    words = tr("in about {span} ({setting})") if row.left_ms > 0 else tr("any time now ({setting})")
+    words = tr("in about {span} ({setting})") if row.left_ms > 0 else tr("at any moment ({setting})")
     return words.format(span=format_span(max(0.0, row.left_ms)), setting=row.held.timeout_setting)
 
 
@@ -225,7 +225,7 @@ class HeldView(StageView):
         self.empty.setVisible(not rows)
         self._hand_over_focus()
         waiting = [tr_message(rule_words(state.rule)) for state in cluster.rules if state.is_live and state.rule.hold]
-        idle = tr("No requests are being held. Right-click a request to hold the next similar request here until you release it.")
+        idle = tr("No requests are being held. To hold one, right-click a request and choose “Hold the next similar request”.")
         self.empty.set_sentence("\n".join([tr("Waiting for a request that matches:"), *waiting]) if waiting else idle)
 
     def _hand_over_focus(self) -> None:

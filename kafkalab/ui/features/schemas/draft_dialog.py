@@ -15,7 +15,10 @@ from kafkalab.ui.widgets.form import FormDialog, LatestCheck, reason_of
 
 class DraftDialog(FormDialog):
     def __init__(self, context: WindowContext, subject: Subject, text: str) -> None:
-        note = tr("Edit or paste a schema. It is checked with the type and references of the latest version, and is not registered.")
+        note = tr(
+            "Edit or paste a schema to check its compatibility. The check uses the schema type and references of the latest version. The "
+            "schema is not registered."
+        )
         super().__init__(context.window, tr("Check a draft for {subject}").format(subject=subject.name), note=note, width=760)
         self._subject = subject
         self._check = LatestCheck(self, context.jobs, self._run)
@@ -44,9 +47,9 @@ class DraftDialog(FormDialog):
     def _show(self, subject: Subject, report: Report) -> None:
         self.view.show_report(report)
         if report.problems:
-            self.say("✕ " + tr("The compatibility level {level} rejects this schema.").format(level=subject.level), "error")
+            self.say("✕ " + tr("This schema is not allowed under compatibility level {level}.").format(level=subject.level), "error")
         else:
-            self.say("✓ " + tr("The compatibility level {level} allows this schema.").format(level=subject.level), "ok")
+            self.say("✓ " + tr("This schema is allowed under compatibility level {level}.").format(level=subject.level), "ok")
         announce(self, self.status.text())
 
     def _fail(self, error: Exception) -> None:

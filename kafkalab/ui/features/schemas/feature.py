@@ -143,7 +143,7 @@ class SchemasPage:
 
     def _show_url(self) -> None:
         url = "" if (address := self._formats.registry) is None else address.url
-        name = tr("{name}, {words}: copy").format(name=tr("Schema registry"), words=url)
+        name = tr("Copy {name}: {words}").format(name=tr("Schema registry"), words=url)
         self._url.set_words(url, name=name, tip=f"schema.registry.url={url}\n" + tr("Click to copy"))
         self._url_row.setVisible(bool(url))
 

@@ -24,8 +24,8 @@ _COMPATIBLE: Final = {
     Direction.FORWARD: translatable("Forward compatible: the old schema can read new records."),
 }
 _INCOMPATIBLE: Final = {
-    Direction.BACKWARD: translatable("Not backward compatible: the new schema cannot read all records of version {version}."),
-    Direction.FORWARD: translatable("Not forward compatible: version {version} cannot read all records of the new schema."),
+    Direction.BACKWARD: translatable("Not backward compatible: the new schema cannot read all records written with version {version}."),
+    Direction.FORWARD: translatable("Not forward compatible: version {version} cannot read all records written with the new schema."),
 }
 
 
@@ -56,7 +56,7 @@ class Verdict(QWidget):
         elif direction in report.required:
             text, role = f"✕ {tr(_INCOMPATIBLE[direction]).format(version=problems[0].version)}", "error"
         else:
-            allowed = tr("The compatibility level allows this.")
+            allowed = tr("The current compatibility level allows this change.")
             text, role = f"○ {tr(_INCOMPATIBLE[direction]).format(version=problems[0].version)} {allowed}", "muted"
         self.summary.setText(text)
         set_role(self.summary, role)

@@ -121,7 +121,9 @@ class SubjectsTab(QWidget):
             self.subjects.set_rows(names, trn("{n} subject", "{n} subjects", len(names)))
             self._is_updating = False
         if not names:
-            self._show_message(tr("No schemas yet. Set schema.registry.url to the URL above, and your serializers will register them."))
+            self._show_message(
+                tr("No schemas yet. Set schema.registry.url to the URL above, and your serializers will register their schemas.")
+            )
             return
         self._show_only(self._browser)
         self._select_wanted()

@@ -28,13 +28,16 @@ def part_title(part: str) -> str:
 def coarseness(application: StreamsApplication) -> str:
     """Explain why the graph does not show individual processors. Returns an empty string if processors are shown."""
     if application.level.group_type == "classic":
-        return tr("The classic protocol does not report processors. Kafka 4.4 and later clients report them with group.protocol=streams.")
+        return tr(
+            "Processors cannot be shown because the classic protocol does not report them. Use a Kafka 4.4 or later client with "
+            "group.protocol=streams."
+        )
     if len(application.facts.processors) > PROCESSORS_MAX:
         return tr("The topology has more than {count} processors, so they are not drawn.").format(count=format_count(PROCESSORS_MAX))
     return (
         ""
         if application.facts.processors
-        else tr("No processors have been reported to the coordinator. This requires Kafka 4.4 or later clients.")
+        else tr("The application has not reported its processors to the coordinator. Only Kafka 4.4 and later clients report them.")
     )
 
 

@@ -67,10 +67,12 @@ def _active(replica: Replica, facts: CleanerFacts, now_ms: float) -> str:
     if facts.cleanable_bytes or facts.limit is not CleanerLimit.ACTIVE_SEGMENT:
         return ""
     if replica.outline.rolls_after_ms < 0:
-        return tr("Everything is compacted.") if facts.clean_bytes else tr("The log is empty.")
+        return tr("The log is fully compacted.") if facts.clean_bytes else tr("The log is empty.")
     left_ms = replica.outline.rolls_after_ms - now_ms
     if left_ms <= 0:
-        return tr("The active segment is never cleaned. It has reached its maximum age and will roll when the next record arrives.")
+        return tr(
+            "The active segment is never cleaned. This segment has reached its maximum age and will roll when the next record arrives."
+        )
     if left_ms > CENTURY_MS:
         text = tr("The active segment is never cleaned; it rolls at {size} (segment.bytes).")
     else:

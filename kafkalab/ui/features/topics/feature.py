@@ -190,7 +190,7 @@ class _TopicActions:
 
     def _why_no_election(self) -> str:
         is_needed = any(partition.replica_ids[:1] != (partition.leader,) for partition in self._partitions())
-        return "" if is_needed else tr("Each partition is led by its preferred leader.")
+        return "" if is_needed else tr("All partitions are already led by their preferred replicas.")
 
     def _why_no_moves(self) -> str:
         return "" if any(partition.is_moving for partition in self._partitions()) else tr("This topic has no reassignment in progress.")

@@ -46,13 +46,15 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     partitions = topic.sorted_partitions
     if hit := [partition for partition in partitions if partition.is_leaderless]:
         headline = trn(
-            "{n} partition has no leader: writes to it are blocked.", "{n} partitions have no leader: writes to them are blocked.", len(hit)
+            "{n} partition has no leader, so writes to it are blocked.",
+            "{n} partitions have no leader, so writes to them are blocked.",
+            len(hit),
         )
         tone = Tone.ERROR
     elif hit := [partition for partition in partitions if len(partition.isr) < min(topic.min_insync_replicas, len(partition.replica_ids))]:
         headline = trn(
-            "{n} partition has fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
-            "{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            "{n} partition has fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.",
+            "{n} partitions have fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.",
             len(hit),
         )
         tone = Tone.ERROR
@@ -60,8 +62,8 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
         headline = trn("acks=all writes are blocked on {n} partition.", "acks=all writes are blocked on {n} partitions.", len(hit))
     elif hit := [partition for partition in partitions if partition.is_under_replicated]:
         headline = trn(
-            "{n} partition is under-replicated: reads and writes continue.",
-            "{n} partitions are under-replicated: reads and writes continue.",
+            "{n} partition is under-replicated, but reads and writes continue.",
+            "{n} partitions are under-replicated, but reads and writes continue.",
             len(hit),
         )
     else:

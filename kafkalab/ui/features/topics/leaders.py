@@ -44,7 +44,8 @@ def add_leader_actions(context: WindowContext) -> None:
             menu="Cluster",
             on=[LinkKind.CLUSTER, TOPICS],
             commands=["elect_leaders"],
-            tip=tr("Makes the first replica of each partition its leader, if it is in sync.") + f" {PYTHON_PREFIX}lab.elect_leaders()",
+            tip=tr("Elects the first replica of each partition as leader, if that replica is in sync.")
+            + f" {PYTHON_PREFIX}lab.elect_leaders()",
             why_not=lambda: "" if context.cluster.topics else tr("There are no partitions yet."),
         ),
         Action(
@@ -53,7 +54,9 @@ def add_leader_actions(context: WindowContext) -> None:
             lambda: context.order(asked("elect_leaders")) if selected() else None,
             menu="Topic",
             on=_KINDS,
-            tip=lambda: tr("Makes the first replica the leader, if it is in sync.") + f" {PYTHON_PREFIX}{asked('elect_leaders').python}",
+            tip=lambda: (
+                tr("Elects the first replica as leader, if that replica is in sync.") + f" {PYTHON_PREFIX}{asked('elect_leaders').python}"
+            ),
             why_not=partial(why_not, _why_no_election),
             label=lambda: tr("Elect preferred leader for {partition}").format(partition=name()),
         ),
@@ -90,7 +93,7 @@ def add_leader_actions(context: WindowContext) -> None:
             lambda: why_not(_why_not_back) or context.gateway.do(asked("reassign", None)),
             menu="Topic",
             on=_KINDS,
-            tip=tr("Removes the replicas that were being added, and keeps those that were being removed."),
+            tip=tr("Restores the original replicas and removes any replicas that were being added."),
             why_not=partial(why_not, _why_not_back),
         ),
     )

@@ -221,7 +221,7 @@ class ReassignDialog(ChangeDialog):
         if len(set(ids)) < len(ids):
             raise ValueError(tr("A broker can host only one replica of a partition."))
         if ids == self._before:
-            raise ValueError(tr("This is already the current replica assignment."))
+            raise ValueError(tr("The partition already has this replica assignment."))
         return call("reassign", *self._name, ids)
 
     def is_untouched(self) -> bool:

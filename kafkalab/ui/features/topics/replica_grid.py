@@ -116,7 +116,7 @@ class ReplicaGrid(PlainTable[Partition]):
                     caption(tr("Move to broker {broker}…").format(broker=target)), partial(self._move, partition, broker, target)
                 )
             if broker != partition.replica_ids[0]:
-                menu.addAction(tr("Make it the preferred leader…"), partial(self._request, partition, [broker, *others]))
+                menu.addAction(tr("Set as preferred leader…"), partial(self._request, partition, [broker, *others]))
             if others:
                 menu.addAction(tr("Remove this replica…"), partial(self._request, partition, others))
 

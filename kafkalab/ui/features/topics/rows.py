@@ -82,7 +82,10 @@ COLUMNS: Final[tuple[Column[TopicRow], ...]] = (
         lambda row: str(row.records),
         lambda row: row.records.records,
         mono=True,
-        tip=translatable("Committed records, including transaction markers. ≤ means that compaction may have removed some."),
+        tip=translatable(
+            "Number of committed records, including transaction markers. ≤ indicates an upper bound, because compaction may have removed "
+            "some records."
+        ),
     ),
     Column(
         translatable("Size"),

@@ -100,7 +100,7 @@ SEGMENT_COLUMNS: Final = (
         translatable("Deleted"),
         lambda row: str(row.fate),
         lambda row: row.fate.due_ms,
-        tip=translatable("When the segment will be deleted and which config applies, or why it is kept"),
+        tip=translatable("When the segment will be deleted and by which config, or the reason why it is retained"),
         detail=lambda row: row.fate.reason(),
     ),
     Column[SegmentRow](

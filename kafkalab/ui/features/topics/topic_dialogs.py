@@ -109,7 +109,7 @@ class CreateTopicDialog(ChangeDialog):
     def check(self) -> None:
         survives = self.replication.value() - 1
         effect = (
-            tr("Survives the loss of {survives}.").format(survives=survives)
+            tr("Replica failures tolerated without data loss: {survives}.").format(survives=survives)
             if survives
             else tr("With a single replica, losing one broker means losing data.")
         )

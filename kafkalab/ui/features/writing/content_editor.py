@@ -154,7 +154,7 @@ class ContentEditor(QWidget):
         self.text.setPlainText(loaded.shown.text)
         self._loaded, self._loading = loaded._replace(shown=self._as_typed()), None
         if loaded.content and not loaded.shown.text:
-            self.text.setPlaceholderText(tr("Too large to edit here. It is sent unchanged, unless you type a replacement."))
+            self.text.setPlaceholderText(tr("The content is too large to edit here. It is sent unchanged unless you type a replacement."))
         self._allow_editing(True)
         self._edited()
         self._run_check()

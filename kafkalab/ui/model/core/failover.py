@@ -271,9 +271,9 @@ class FailoverHistory:
         if self._written is not None:
             first, last = (format_ms(at_ms - mark.at_ms) for at_ms in self._written)
             label += ", " + (
-                tr("writes resumed +{first} to +{last}").format(first=first, last=last)
+                tr("writes resumed after {first} to {last}").format(first=first, last=last)
                 if last != first
-                else tr("writes resumed +{first}").format(first=first)
+                else tr("writes resumed after {first}").format(first=first)
             )
         self.relabel(mark, label)
 

@@ -74,7 +74,7 @@ def judge(
         return Health(HealthLevel.OFFLINE, text, culprit or Link.of_partition(*min(leaderless)), **counts)
     if waiting:
         text = (
-            trn("Degraded · acks=all blocked, {n} link cut", "Degraded · acks=all blocked, {n} links cut", cuts)
+            trn("Degraded · acks=all blocked, {n} link down", "Degraded · acks=all blocked, {n} links down", cuts)
             if cuts and not trouble
             else _waits_for(awaited)
         )
@@ -94,7 +94,12 @@ def judge(
     if starting:
         return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
     if cuts:
-        return Health(HealthLevel.DEGRADED, trn("Degraded · {n} link cut", "Degraded · {n} links cut", cuts), Link.cluster(), **counts)
+        return Health(
+            HealthLevel.DEGRADED,
+            trn("Degraded · {n} network link down", "Degraded · {n} network links down", cuts),
+            Link.cluster(),
+            **counts,
+        )
     return Health(HealthLevel.HEALTHY, tr("Healthy"), Link.cluster(), **counts)
 
 

@@ -166,10 +166,10 @@ def _without_controller(nodes: Sequence[Node], out: Sequence[Node], health: Heal
         is_minority = 2 * len(servers) >= sum(node.is_zookeeper for node in nodes)
         lost = [_state_words(servers) if servers else "", _ensemble_words(nodes, out) if is_minority else tr("ZooKeeper has no leader.")]
     elif holder := [node for node in nodes if node.node_id == ensemble.holder_id]:
-        held = tr("Broker {id} holds /controller until its session expires.").format(id=ensemble.holder_id)
+        held = tr("Broker {id} owns the /controller znode until its session expires.").format(id=ensemble.holder_id)
         lost = [_state_words(holder) if holder[0] in out else "", held]
     elif seat is not None and (not seat.owner or seat.owner in ensemble.sessions):
-        lost = [tr("No broker can become the controller while /controller exists.")]
+        lost = [tr("No broker can become the controller while the /controller znode exists.")]
     else:
         lost = [tr("No broker is currently the controller.")]
     rest = _what_still_works(health, costs) if _has_running_broker(nodes) else tr("All brokers are down. Reads and writes are unavailable.")
@@ -236,21 +236,21 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
     """
     if health.leaderless and costs.unaware.total() == health.leaderless:
         return trn(
-            "Broker {ids} was elected leader but has not taken over yet. Writes to its partitions are blocked.",
-            "Brokers {ids} were elected leaders but have not taken over yet. Writes to their partitions are blocked.",
+            "Broker {ids} was elected leader but has not started serving requests yet. Writes to its partitions are blocked.",
+            "Brokers {ids} were elected leaders but have not started serving requests yet. Writes to their partitions are blocked.",
             len(costs.unaware),
             ids=and_list(sorted(costs.unaware)),
         )
     if health.leaderless:
         if health.waiting:
             return trn(
-                "{n} partition has no leader: writes to it are blocked. Other acks=all writes are blocked until the ISR shrinks.",
-                "{n} partitions have no leader: writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.",
+                "{n} partition has no leader, so writes to it are blocked. Other acks=all writes are blocked until the ISR shrinks.",
+                "{n} partitions have no leader, so writes to them are blocked. Other acks=all writes are blocked until the ISR shrinks.",
                 health.leaderless,
             )
         return trn(
-            "{n} partition has no leader: writes to it are blocked.",
-            "{n} partitions have no leader: writes to them are blocked.",
+            "{n} partition has no leader, so writes to it are blocked.",
+            "{n} partitions have no leader, so writes to them are blocked.",
             health.leaderless,
         )
     if costs.unreached:
@@ -261,8 +261,8 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
         )
     if costs.below_min_isr:
         return trn(
-            "{n} partition has fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
-            "{n} partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail.",
+            "{n} partition has fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.",
+            "{n} partitions have fewer in-sync replicas than min.insync.replicas, so acks=all writes fail.",
             costs.below_min_isr,
         )
     if health.waiting:
@@ -287,8 +287,8 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
         )
     if health.under_replicated and include_under_replicated:
         return trn(
-            "{n} partition is under-replicated: reads and writes continue.",
-            "{n} partitions are under-replicated: reads and writes continue.",
+            "{n} partition is under-replicated, but reads and writes continue.",
+            "{n} partitions are under-replicated, but reads and writes continue.",
             health.under_replicated,
         )
     return ""
@@ -307,20 +307,22 @@ def _recovery_words(outages: Sequence[Outage]) -> str:
     """Describe how long clients took to resume reading and writing after brokers went offline."""
     ended = [outage for outage in outages if outage.led_after_ms >= 0]
     if not ended:
-        return tr("Every partition has a leader: writes continue.")
+        return tr("Every partition has a leader, so writes can continue.")
     worst = max(ended, key=lambda outage: (outage.led_after_ms, outage.last_written_after_ms))
     span = format_seconds(worst.led_after_ms)
     if worst.written_after_ms < 0:
-        return tr("New leaders were elected after {span}: writes can continue.").format(span=span)
+        return tr("New leaders were elected after {span}, so writes can continue.").format(span=span)
     first, last = format_seconds(worst.written_after_ms), format_seconds(worst.last_written_after_ms)
     if worst.last_written_after_ms - worst.written_after_ms < TOGETHER_MS:
         return tr("New leaders were elected after {span}; writes resumed after {last}.").format(span=span, last=last)
     if worst.first_client == worst.last_client:
         return tr(
-            "New leaders were elected after {span}; {first_client} resumed writing after {first} (to all its partitions after {last})."
+            "New leaders were elected after {span}. {first_client} resumed writing to its first partition after {first}, and to all "
+            "partitions after {last}."
         ).format(span=span, first_client=worst.first_client or tr("a client"), first=first, last=last)
     return tr(
-        "New leaders were elected after {span}; the first client resumed writing after {first}, and the last ({last_client}) after {last}."
+        "New leaders were elected after {span}. The first client resumed writing after {first}, and the last client ({last_client}) "
+        "resumed after {last}."
     ).format(span=span, first=first, last_client=worst.last_client or tr("unnamed"), last=last)
 
 
@@ -329,17 +331,17 @@ def _stale_words(stale: Sequence[Node], health: Health) -> str:
     names = _names(stale)
     if not health.leaderless:
         return trn(
-            "{nodes} is unaware that its partitions have new leaders and still serves clients with stale metadata. Writes to it "
+            "{nodes} has not detected that its partitions have new leaders and still serves clients with stale metadata. Writes to it "
             "without acks=all will be lost.",
-            "{nodes} are unaware that their partitions have new leaders and still serve clients with stale metadata. Writes to "
-            "them without acks=all will be lost.",
+            "{nodes} have not detected that their partitions have new leaders and still serve clients with stale metadata. Writes to them "
+            "without acks=all will be lost.",
             len(stale),
             nodes=names,
         )
     leaderless = trn("{n} partition has no leader.", "{n} partitions have no leader.", health.leaderless)
     still = trn(
-        "{nodes} is unaware of this and still serves clients with stale metadata.",
-        "{nodes} are unaware of this and still serve clients with stale metadata.",
+        "{nodes} has not detected the loss of leadership and still serves clients with stale metadata.",
+        "{nodes} have not detected the loss of leadership and still serve clients with stale metadata.",
         len(stale),
         nodes=names,
     )
@@ -397,18 +399,18 @@ def _cut_words(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     """Describe the cut links, for example a broker's isolation from the controllers."""
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
-        return trn("{n} link is cut.", "{n} links are cut.", len(cuts))
+        return trn("{n} network link is down.", "{n} network links are down.", len(cuts))
     party = min(common)
     name = name_of(party)
     others = [cut.other(party) for cut in cuts]
     names = party_list(others, name_of) if len(others) <= NAMED_MAX else tr("{count} others", "nodes").format(count=len(others))
     if all(cut.is_unheard(party) for cut in cuts):
         is_one = len(others) == 1 and others != [CLIENTS]
-        text = tr("{target} receives no traffic from {source}.") if is_one else tr("{target} cannot receive traffic from {source}.")
+        text = tr("{target} is not receiving traffic from {source}.") if is_one else tr("{target} cannot receive traffic from {source}.")
         return text.format(target=names[:1].upper() + names[1:], source=name)
     name = f"{name[:1].upper()}{name[1:]}"
     if all(cut.is_unheard(other) for cut, other in zip(cuts, others, strict=True)):
-        return tr("{target} receives no traffic from {source}.").format(target=name, source=names)
+        return tr("{target} is not receiving traffic from {source}.").format(target=name, source=names)
     return tr("{name} is isolated from {names}.").format(name=name, names=names)
 
 

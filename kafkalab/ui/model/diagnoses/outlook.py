@@ -60,15 +60,15 @@ def write_outlook(
     count, ids = len(stale_leaders), and_list(stale_leaders)
     if partition.leader >= 0:
         still = trn(
-            "Broker {ids} still acts as the leader: clients with stale metadata write to it, and those records will be truncated.",
-            "Brokers {ids} still act as the leader: clients with stale metadata write to them, and those records will be truncated.",
+            "Broker {ids} still acts as the leader. Clients with stale metadata write to it, and those records will be truncated.",
+            "Brokers {ids} still act as the leader. Clients with stale metadata write to them, and those records will be truncated.",
             count,
             ids=ids,
         )
     else:
         still = trn(
-            "Broker {ids} still acts as the leader: clients with stale metadata write to it.",
-            "Brokers {ids} still act as the leader: clients with stale metadata write to them.",
+            "Broker {ids} still acts as the leader. Clients with stale metadata write to it.",
+            "Brokers {ids} still act as the leader. Clients with stale metadata write to them.",
             count,
             ids=ids,
         )
@@ -82,9 +82,10 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
     if faults.is_cut(leader, CLIENTS):
         return _refused(
             tr("no: clients cannot reach {leader}").format(leader=leader),
-            tr("Clients cannot reach broker {id}, which is still the leader. They time out and retry until the link is healed.").format(
-                id=leader
-            ),
+            tr(
+                "Clients cannot reach broker {id}, which is still the leader. Their requests time out and are retried until the "
+                "link is healed."
+            ).format(id=leader),
         )
 
     # If the replication factor is below min.insync.replicas, all replicas must be in sync.
@@ -99,10 +100,10 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
         plain = WriteAnswer("1", True, tr("yes, but reads stop at {frozen}").format(frozen=frozen), Tone.WARN)
         all_answer = WriteAnswer("all", False, tr("no: {in_sync} in sync < {needed}").format(in_sync=in_sync, needed=needed), Tone.ERROR)
         note = trn(
-            "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replica is in sync. Until then the high watermark stays"
-            " at {frozen}, and consumers see nothing newer.",
-            "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replicas are in sync. Until then the high watermark "
-            "stays at {frozen}, and consumers see nothing newer.",
+            "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replica is in sync. Until then the high watermark stays at {frozen}, "
+            "and consumers cannot read newer records.",
+            "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replicas are in sync. Until then the high watermark stays at {frozen}, "
+            "and consumers cannot read newer records.",
             needed,
             frozen=frozen,
         )
@@ -176,7 +177,9 @@ def _refused(text: str, note: str) -> WriteOutlook:
 def _why_leaderless(partition: Partition) -> str:
     """Explain why the partition has no leader and how it can get one."""
     if partition.is_leader_unaware:
-        return tr("Broker {id} was elected leader but has not taken over yet. Clients retry until it does.").format(id=partition.leader)
+        return tr(
+            "Broker {id} was elected leader but has not started serving requests yet. Clients keep retrying until the broker is ready."
+        ).format(id=partition.leader)
     if partition.leader >= 0:
         return tr("Broker {id} is not responding. Clients retry until the controller fences it and elects another leader.").format(
             id=partition.leader
@@ -192,8 +195,7 @@ def _why_leaderless(partition: Partition) -> str:
         ).format(broker=_one_of(partition.elr))
     if partition.last_known_elr:
         return tr(
-            "Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or there is an "
-            "unclean election."
+            "Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or an unclean election is run."
         ).format(broker=_one_of(partition.last_known_elr))
     return tr("Clients get LEADER_NOT_AVAILABLE (5) and retry until a replica in the ISR is back online.")
 

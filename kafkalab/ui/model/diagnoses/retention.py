@@ -103,7 +103,9 @@ def _by_size(retention: RetentionFacts, newer_bytes: int, bytes_per_second: floa
 
 
 def _size_words(limit: int) -> str:
-    return tr("retention.bytes={limit}: deleted when newer segments hold {size}.").format(limit=limit, size=format_bytes(limit))
+    return tr("retention.bytes={limit}: the segment is deleted when the newer segments total {size}.").format(
+        limit=limit, size=format_bytes(limit)
+    )
 
 
 def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | None:
@@ -118,7 +120,7 @@ def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | 
 
 
 def _age_words(limit: int, newest_ms: int) -> str:
-    return tr("retention.ms={limit}: deleted {span} after its newest record ({time}).").format(
+    return tr("retention.ms={limit}: the segment is deleted {span} after the timestamp of its newest record ({time}).").format(
         limit=limit, span=plain_span(limit), time=format_time(newest_ms)
     )
 
@@ -150,9 +152,10 @@ def closing_words(retention: RetentionFacts) -> str:
     """Describe when the active segment will be rolled. Returns an empty string if the broker did not report this information."""
     if retention.segment_bytes < 0:
         return ""
-    return tr("Receives new records. Rolled at {size} (segment.bytes) or {span} after its first record (segment.ms).").format(
-        size=format_bytes(retention.segment_bytes), span=plain_span(retention.segment_ms)
-    )
+    return tr(
+        "New records are appended to this segment. It rolls when it reaches {size} (segment.bytes), or {span} after its first record "
+        "(segment.ms)."
+    ).format(size=format_bytes(retention.segment_bytes), span=plain_span(retention.segment_ms))
 
 
 def short_ago(span_ms: float) -> str:

@@ -29,10 +29,14 @@ COUNTS: Final = {
         translatable("acknowledged"), translatable("A successful response was delivered to the producer."), Tone.TEXT
     ),
     "lost": CountSign(
-        translatable("lost", "records"), translatable("Acknowledged, but missing from the current leader's log."), Tone.ERROR
+        translatable("lost", "records"),
+        translatable("These records were acknowledged but are missing from the current leader's log."),
+        Tone.ERROR,
     ),
-    "duplicated": CountSign(translatable("duplicated"), translatable("Appended again after a lost response or an error."), Tone.WARN),
-    "reordered": CountSign(translatable("reordered"), translatable("Appended after a batch that was sent later."), Tone.WARN),
+    "duplicated": CountSign(
+        translatable("duplicated"), translatable("Written again by a retry after a lost response or an error."), Tone.WARN
+    ),
+    "reordered": CountSign(translatable("reordered"), translatable("Written out of order, after a batch that was sent later."), Tone.WARN),
     "in_doubt": CountSign(translatable("in doubt"), translatable("Appended, but the producer received no acknowledgment."), Tone.TEXT),
     "fetched_again": CountSign(translatable("fetched again"), translatable("Delivered to a group more than once."), Tone.TEXT),
     "skipped": CountSign(
@@ -42,7 +46,9 @@ COUNTS: Final = {
     ),
 }
 REJECTED: Final = CountSign(
-    translatable("rejected", "records"), translatable("A broker returned an error, and no retry has written these records."), Tone.WARN
+    translatable("rejected", "records"),
+    translatable("A broker returned an error, and the records have not been written by a retry."),
+    Tone.WARN,
 )
 GIVEN_UP: Final = CountSign(
     translatable("archived"),
@@ -52,16 +58,18 @@ GIVEN_UP: Final = CountSign(
 _LIMITS: Final = {
     "share_reloaded": translatable("A partition's count resets when its leader changes or the group's last member leaves."),
     "acks_0": translatable("With acks=0 nothing is acknowledged, so those records never count as lost."),
-    "unreported": translatable("A leader's process exited before it had reported all its activity."),
+    "unreported": translatable("A leader's process exited before it had reported all activity, so some events may be missing."),
     "broken_connection": translatable("A connection was lost, so some requests or responses may not have been received."),
     "bounds": translatable("The ledger reached its size limit, so some events were not tracked in detail."),
     "shared_client_id": translatable("Consumers in different groups share a client ID, and Fetch requests do not identify the group."),
 }
 _CAUSES: Final = {
     "unreplicated": translatable(
-        "Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated them."
+        "Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated those records."
     ),
-    "incomplete_leader": translatable("Broker {old} acknowledged the records, but broker {new} was elected leader without them."),
+    "incomplete_leader": translatable(
+        "Broker {old} acknowledged the records, but broker {new} did not have them when it was elected leader."
+    ),
     "not_on_disk": translatable("Broker {old} acknowledged the records, but they were not on its disk after it restarted."),
     "error": translatable("The producer {client} received {error}."),
     "no_answer": translatable("The producer {client} received no response."),

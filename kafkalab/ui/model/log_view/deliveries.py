@@ -58,7 +58,7 @@ def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]
         delivery = tr("delivery {count} of {limit}").format(count=delivery_range.delivery_count, limit=flight.delivery_limit)
         if kind is RecordKind.HELD:
             left = tr("{seconds} s").format(seconds=lock_left_s(flight, delivery_range, now_ms))
-            note = tr("held by {client} for another {time}").format(client=short_name(delivery_range.client_id), time=left)
+            note = tr("locked by {client} for another {time}").format(client=short_name(delivery_range.client_id), time=left)
             yield RecordSpan(
                 *span, kind, f"{note} · {delivery}", label=(delivery_range.client_id, f"{left} ×{delivery_range.delivery_count}")
             )

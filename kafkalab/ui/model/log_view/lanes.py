@@ -59,7 +59,7 @@ KIND_WORDS: Final[Mapping[RecordKind, str]] = MappingProxyType(
         RecordKind.HELD: translatable("held by a member"),
         RecordKind.GIVEN_UP: translatable("archived"),
         RecordKind.UNREPLICATED: translatable("not committed yet"),
-        RecordKind.OFFLINE: translatable("as last reported"),
+        RecordKind.OFFLINE: translatable("last known state"),
         RecordKind.REPLACED: translatable("replaced by a newer record"),
         RecordKind.ABORTED: translatable("aborted transaction"),
         RecordKind.OPEN: translatable("open transaction"),

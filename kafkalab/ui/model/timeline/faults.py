@@ -102,7 +102,7 @@ class FaultNarrator:
         name = self._name_of(event.node)
         link = Link.node(event.node)
         self._timeline.tell(event, "▲", Tone.WARN, link)
-        self._failover.mark(event.at_ms, tr("clock of {name} {seconds:+g} s").format(name=name, seconds=event.seconds), Tone.WARN, link)
+        self._failover.mark(event.at_ms, tr("clock on {name} {seconds:+g} s").format(name=name, seconds=event.seconds), Tone.WARN, link)
 
     def _rule_changed(self, event: RuleChanged) -> None:
         sign, tone = ("▲", Tone.WARN) if event.change in ("added", "on") else ("✓", Tone.OK)

@@ -55,7 +55,7 @@ class GroupNarrator:
         """Handle a group state change on a stale coordinator that does not know it was replaced."""
         name = self._name_of(event.node_id)
         headline = tr(
-            "{name} is no longer the coordinator of {group_id}, but still reports it as {new_state} in generation {generation}"
+            "{name} is no longer the coordinator of {group_id}, but still reports the group as {new_state} in generation {generation}"
         ).format(name=name, group_id=event.group_id, new_state=group_state_word(event.new_state), generation=event.generation)
         self._timeline.add(event, "▲", Tone.MUTED, Words(headline, short_cause(event.cause)), Link.node(event.node_id))
 

@@ -52,7 +52,9 @@ class PartitionNarrator:
             self._timeline.keep_joinable(key, row, event.topic)
         elif event.topic not in joined.names:
             joined.names.append(event.topic)
-            headline = tr("topics {names}, requested by clients, cannot be created").format(names=join_names(joined.names, NAMES_SHOWN_MAX))
+            headline = tr("topics {names} were requested by clients but cannot be created").format(
+                names=join_names(joined.names, NAMES_SHOWN_MAX)
+            )
             self._timeline.rewrite(joined.row, headline, joined.row.detail)
 
     def _topic_deleted(self, event: ev.TopicDeleted) -> None:
@@ -133,7 +135,7 @@ class PartitionNarrator:
         count = (
             trn("{n} partition", "{n} partitions", more.total) if event.new_leader < 0 else trn("{n} election", "{n} elections", more.total)
         )
-        self._timeline.rewrite(more.row, headline, tr("same cause · {count}").format(count=count))
+        self._timeline.rewrite(more.row, headline, tr("{count} with the same cause").format(count=count))
 
     def _isr_changed(self, event: ev.PartitionChanged) -> None:
         name = f"{event.topic}-{event.partition}"

@@ -33,7 +33,7 @@ def add_window_actions(context: WindowContext) -> None:
         )
     )
     add(Action("help.keys", tr("Keyboard shortcuts"), partial(_show_preferences, context, shortcuts=True), menu="Help", order=11))
-    tip = tr("Copies the selected row, or the details of the selection")
+    tip = tr("Copies the selected row or the details of the selected item")
     add(
         Action(
             "edit.copy",
@@ -77,7 +77,7 @@ def _add_undo_actions(context: WindowContext) -> None:
     stack, keys = context.undo, QKeySequence.StandardKey
 
     def why_not(change: str, nothing: str) -> str:
-        return tr("The previous step is still in progress.") if stack.is_replaying else "" if change else nothing
+        return tr("The previous undo or redo is still in progress.") if stack.is_replaying else "" if change else nothing
 
     context.registry.add(
         Action(

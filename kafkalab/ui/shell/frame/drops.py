@@ -27,7 +27,9 @@ def take_drop(context: WindowContext, paths: list[Path], position: QPoint) -> No
         return
     if not offers:
         uses = "; ".join(handler.text for handler in context.drop_handlers)
-        context.tell(tr("KafkaLab cannot open {file}. Drag and drop supports: {uses}").format(file=paths[0].name, uses=uses), error=True)
+        context.tell(
+            tr("KafkaLab cannot open {file}. Supported drag-and-drop actions: {uses}").format(file=paths[0].name, uses=uses), error=True
+        )
     elif len(offers) == 1:
         handler, path = offers[0]
         handler.take(path)

@@ -34,7 +34,7 @@ def ask_to_leave(context: WindowContext, leave: Callable[[], object], programs: 
         if context.cluster.attachment is None and not is_other_lab:
             details.append(tr("This stops the cluster and disconnects these clients. No records are deleted."))
         else:
-            details.append(tr("Leaving stops these clients. Their settings are kept."))
+            details.append(tr("If you leave, these clients will be stopped. Their settings are kept."))
     if not texts:
         leave()
         return

@@ -47,7 +47,7 @@ class Navigation:
                 menu="View",
                 order=20,
                 shortcut=keys.Back,
-                why_not=lambda: "" if selection.can_go_back else tr("There is no earlier selection."),
+                why_not=lambda: "" if selection.can_go_back else tr("There is no previous page in the history."),
             ),
             Action(
                 "go.forward",
@@ -56,7 +56,7 @@ class Navigation:
                 menu="View",
                 order=20,
                 shortcut=keys.Forward,
-                why_not=lambda: "" if selection.can_go_forward else tr("There is no later selection."),
+                why_not=lambda: "" if selection.can_go_forward else tr("There is no next page in the history."),
             ),
             Action(
                 "go.health",

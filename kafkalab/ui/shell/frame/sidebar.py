@@ -63,7 +63,7 @@ class Sidebar(QWidget):
         self._model.rowsRemoved.connect(lambda: self._layout_timer.start())
         self._tree = self._trees[0]
         self._filter = FilterField(
-            self._tree, tr("Matches names of topics, partitions, applications and groups: orders, orders-12, billing")
+            self._tree, tr("Filter topics, partitions, applications and groups by name, for example orders, orders-12 or billing")
         )
         self._filter.setParent(self)
         self._filter.hide()

@@ -72,7 +72,7 @@ class TimelinePanel(QWidget):
         self.follow.setCheckable(True)
         self.follow.setChecked(True)
         self.follow.setProperty("role", "quiet")
-        self.follow.setToolTip(tr("Keeps the newest row in view. Scrolling up turns it off."))
+        self.follow.setToolTip(tr("Keeps the newest row in view. Scroll up to stop following."))
         self.follow.setAccessibleName(tr("Follow the newest row"))
         self.follow.toggled.connect(self._follow_toggled)
 

@@ -34,7 +34,7 @@ class LogPanel(QFrame):
         self.record = RecordPane(context, picture, CellReader(context, picture))
         self.zoom_out = _zoom_button("−", tr("Zoom out"), lambda: picture.zoom(ZOOM_STEP))
         self.zoom_in = _zoom_button("+", tr("Zoom in"), lambda: picture.zoom(1 / ZOOM_STEP))
-        self.whole = segment_button(tr("Whole log"), tr("Offsets from the beginning of the log"))
+        self.whole = segment_button(tr("Whole log"), tr("Shows the log from its first offset"))
         self.follow = segment_button(tr("Follow latest"), tr("Keeps the newest records in view"))
         self.whole.clicked.connect(lambda on: picture.follow(Fit.WHOLE if on else Fit.TAIL))
         self.follow.clicked.connect(lambda on: picture.follow(Fit.TAIL if on else None))

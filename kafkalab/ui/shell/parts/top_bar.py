@@ -95,7 +95,7 @@ class BootstrapBox(CopyBox):
         """Set the displayed address. Pass an empty string if it is not known yet."""
         self.set_words(
             address,
-            name=tr("Bootstrap address {address}: copy").format(address=address) if address else tr("Bootstrap address: not known yet"),
+            name=tr("Copy bootstrap address {address}").format(address=address) if address else tr("Bootstrap address: not known yet"),
             tip=f"bootstrap.servers={address}\n" + tr("Click to copy")
             if address
             else tr("The bootstrap address appears here when the brokers have started."),

@@ -26,7 +26,9 @@ from kafkalab.ui.widgets.boxes import hbox, vbox
 
 HEIGHT: Final = 54
 LIVE_WIDTH: Final = 64
-DROPPED_TIP: Final = translatable("Events that arrived faster than the app could process them. Rates and offsets are never dropped.")
+DROPPED_TIP: Final = translatable(
+    "These events were dropped because they arrived faster than the app could process them. Rates and offsets are not affected."
+)
 _LONG_NAME: Final = re.compile(r"\S{65,}")
 """Matches very long names in an event's text, so that they can be shortened. The pattern finds any such name, not just the subject of the
 event. Kafka's error names and most config names are too short to match.

@@ -55,10 +55,10 @@ def diagnose_records(context: WindowContext, scope: Scope) -> Diagnosis | None:
         cause = tr("Most recent cause: {cause}").format(cause=cause)
     remarks = (
         cause,
-        tr("enable.idempotence=true prevents this.")
+        tr("Set enable.idempotence=true to prevent this.")
         if count.kind in ("duplicated", "reordered") and entries and not entries[0].is_idempotent
         else "",
-        tr("There may be more.") if total.limits else "",
+        tr("The actual number may be higher.") if total.limits else "",
     )
     offers = ((tr("Dismiss"), "ledger.dismiss"), (tr("Why?"), "why"), (tr("Show them"), "ledger.show"))
     actions = tuple(NoticeAction(label, action, Link.cluster(), count) for label, action in offers)

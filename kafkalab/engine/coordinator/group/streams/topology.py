@@ -116,7 +116,7 @@ def _validate_part(part: Subtopology) -> None:
         raise _invalid(f"No source topics found for subtopology {part.subtopology_id}")
     for group, names in zip(part.copartition_groups, copartitioned(part), strict=True):
         if len(names) < len(group.source_topics) + len(group.repartition_source_topics):
-            raise _invalid(f"A copartition group of subtopology {part.subtopology_id} names a topic that the subtopology does not have.")
+            raise _invalid(f"A copartition group of subtopology {part.subtopology_id} refers to a topic that is not in the subtopology.")
 
 
 def configure(topology: StreamsGroupTopologyValue, partition_count: Callable[[str], int | None]) -> ConfiguredTopology:

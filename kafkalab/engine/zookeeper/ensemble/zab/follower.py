@@ -97,7 +97,7 @@ class ZabFollower(ZabRole):
             member.needs_snapshot = False
         elif packet.zxid < history.applied_zxid or history.newest_up_to(packet.zxid) != packet.zxid:
             member.needs_snapshot = True
-            self._leave(translatable("its transaction history does not match the history of leader {leader}"))
+            self._leave(translatable("this server's transaction history does not match the history of leader {leader}"))
             return
         elif packet.kind == PacketKind.TRUNC:
             history.truncate(packet.zxid)

@@ -114,7 +114,7 @@ class ZabLeader(ZabRole):
 
     def handle_disconnected(self, peer_id: int) -> None:
         self._learners.pop(peer_id, None)
-        self._keep_majority(translatable("it is no longer connected to a majority of servers"))
+        self._keep_majority(translatable("this server is no longer connected to a majority of servers"))
 
     def _keep_majority(self, cause: str) -> None:
         if self.is_serving and len(self.synced_followers) + 1 < self._member.majority:
@@ -258,7 +258,7 @@ class ZabLeader(ZabRole):
     def _propose(self) -> None:
         submitted, self._submitted = self._submitted, []
         if (self._next_zxid & COUNTER_MAX) + len(submitted) > COUNTER_MAX:
-            self._member.look(translatable("it ran out of zxids for the current epoch"))
+            self._member.look(translatable("the leader ran out of zxids for the current epoch"))
             return
         if submitted:
             time_ms = self._member.clock.wall_ms()
