@@ -37,7 +37,7 @@ def test_the_finding_action_unblocks_a_consumer_behind_an_open_transaction(
     getattr(lab, finding.deed.command)(**dict(finding.deed.arguments))
     assert [message.value() for message in take(mailer, 3)] == [b"0", b"1", b"2"]
     ended = patients.found("open-transaction", lambda candidate: candidate.is_over)
-    assert ended.text.endswith("This is resolved.") and ended.deed is None
+    assert ended.text.endswith("This problem has been resolved.") and ended.deed is None
     for name in ("invoice-tx", "no-such-id"):
         with pytest.raises(HostError, match="no open transaction"):
             lab.abort_transaction(name)

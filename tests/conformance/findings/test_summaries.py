@@ -154,7 +154,9 @@ def test_groups_that_share_a_client_id_are_not_guessed(patients, topic):
     write(patients, ORDERS)
     assert [len(consumer.consume(5, WAIT_S)) for consumer in consumers] == [5, 5]
     summary = final_summary(patients)
-    assert f"{topic}: fetched 10 records, combined for several groups that share a client ID" in summary.lines and not summary.findings
+    assert (
+        f"{topic}: fetched 10 records, combined total for several groups that share a client ID" in summary.lines and not summary.findings
+    )
 
 
 def test_a_share_consumer_reports_its_acknowledgments(lab, patients, topic):
@@ -327,7 +329,7 @@ def test_seeking_back_at_startup(lab, patients, topic):
             assert len(consumer.consume(5, WAIT_S)) == 5
         # A broker reports only the latest commit of each reporting interval.
         lab.flush_telemetry()
-    assert "do not seek at startup" in only_finding(patients, "same-records-each-start").advice
+    assert "Do not seek at startup" in only_finding(patients, "same-records-each-start").advice
 
 
 @pytest.mark.parametrize(("commit", "stall_ms", "advice"), [(4, HOUR_MS, "plus one"), (2, 0, "paused the partition")])
@@ -381,7 +383,7 @@ def test_an_assigned_consumer_that_never_polls(lab, patients, monkeypatch):
 def test_a_share_consumer_that_exits_without_acknowledging(lab, patients, topic):
     subscribe = "c = ShareConsumer(config | {'group.id': topic}); c.subscribe([topic]); p = Producer(config)"
     run_and_crash(lab, topic, f"{subscribe}\nwhile not c.poll(0.2): p.produce(topic, b'1'); p.flush()")
-    assert "without acknowledging any record" in only_finding(patients, "unacknowledged-at-exit").text
+    assert "without acknowledging any records" in only_finding(patients, "unacknowledged-at-exit").text
 
 
 def test_a_retry_that_is_overtaken_reorders_records(lab, patients, topic):

@@ -383,7 +383,7 @@ def test_a_catch_all_rule_skips_internal_and_inter_node_requests(lab: Lab, topic
     assert rule.hits == 0
     with pytest.raises(HostError, match="No request was held"):
         lab.wait_until_held(timeout=0)
-    with pytest.raises(HostError, match="has 0 of 1 expected hits"):
+    with pytest.raises(HostError, match="was triggered 0 of the expected 1 times"):
         rule.wait(timeout=0)
 
 

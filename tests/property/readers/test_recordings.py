@@ -122,7 +122,7 @@ def test_a_small_file_that_would_need_gigabytes_is_rejected(place: str, tmp_path
         "many blocks": lambda: [frames_block(["NodeKilled", {"cause": "x" * 10_000_000}])] * 150,
     }[place]()
     path = written(tmp_path / "run.kafkalab", frames_block(), *blocks)
-    with memory_cap(), pytest.raises(RecordingError, match="too much memory"):
+    with memory_cap(), pytest.raises(RecordingError, match="unexpectedly large amount of memory"):
         open_recording(path)
 
 

@@ -412,7 +412,8 @@ class SampleCluster:
         self._emit(
             ev.ReassignmentChanged(
                 at_ms=self.now_ms, node_id=self.controller, topic=name, partition=number, old_replicas=old,
-                new_replicas=part.replicas, adding=adding, removing=removing, state="started", cause="its replicas were reassigned",
+                new_replicas=part.replicas, adding=adding, removing=removing, state="started",
+                cause="the partition's replicas were reassigned",
             )
         )  # fmt: skip
         self._tell_partition(name, number, part)

@@ -86,7 +86,7 @@ class SampleZooKeeperCluster(SampleCluster):
             self.delete(path)
         if broker_id == self.controller:
             self.elect(min(self.sessions))
-        super()._fence(broker_id, "its ZooKeeper session has ended", 0.0)
+        super()._fence(broker_id, "the broker's ZooKeeper session has ended", 0.0)
 
     def _step(self, broker_id: int, step: str, after_ms: float = 0, **facts: int) -> None:
         self.now_ms += after_ms

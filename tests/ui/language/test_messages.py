@@ -47,7 +47,7 @@ def test_templates_come_from_a_node_process_through_the_host_process(tmp_path):
         wait_for(lambda: was_told(NodeKilled), "the power loss is reported")
     finally:
         host.close()
-    assert str(refused.value) == "Node 1 cannot be resumed: it is running."
+    assert str(refused.value) == "Node 1 cannot be resumed because it is running."
     assert tr_message(str(refused.value)) == "노드 1을 재개할 수 없습니다. 현재 상태: 실행 중."
     assert causes[QuorumLeaderElected] == "유일한 투표자"
     assert causes[TopicCreationFailed] == "토픽 이름으로 쓸 수 없습니다: .."

@@ -40,10 +40,15 @@ def test_a_broker_that_does_not_know_a_new_topic_is_not_drawn_as_its_leader() ->
     assert (partition.leader, partition.serving_leader, model.nodes[2].leads) == (2, -1, leads)
     assert ReplicaRole.LEADER not in {replica.role for replica in partition.replicas.values()}
     assert model.health.text == "Degraded · 1 partition awaiting its leader"
-    assert model.notice.text == "Broker 2 was elected leader but has not taken over yet. Writes to its partitions are blocked."
+    assert (
+        model.notice.text == "Broker 2 was elected leader but has not started serving requests yet. Writes to its partitions are blocked."
+    )
     outlook = write_outlook(partition, 2)
     assert not any(answer.succeeds for answer in outlook.answers)
-    assert outlook.note == "Broker 2 was elected leader but has not taken over yet. Clients retry until it does."
+    assert (
+        outlook.note
+        == "Broker 2 was elected leader but has not started serving requests yet. Clients keep retrying until the broker is ready."
+    )
 
     cluster.run(model, 100)
     assert (partition.serving_leader, model.nodes[2].leads, model.health.text, model.notice) == (2, leads + 1, "Healthy", None)
@@ -64,7 +69,7 @@ def test_a_new_leader_that_still_follows_is_not_drawn_as_leader_and_a_deleted_to
     cluster.stop(1)
     run_without_reports_of(2, cluster, model, 3_000)
     assert (model.partition("orders", 0).leader, model.partition("orders", 0).serving_leader) == (2, -1)
-    assert model.notice.text.startswith("Broker 1 is stopped. Broker 2 was elected leader but has not taken over yet")
+    assert model.notice.text.startswith("Broker 1 is stopped. Broker 2 was elected leader but has not started serving requests yet")
     cluster.create_topic(samples.TopicSpec("invoices", 3))
     run_without_reports_of(2, cluster, model, 100)
     cluster.delete_topic("invoices")
@@ -80,7 +85,7 @@ def test_a_starved_cluster_blames_the_machine_and_no_node() -> None:
     cluster.create_topic(samples.TopicSpec("invoices", 3))
     run_without_reports_of(2, cluster, model, 1_000)
     assert model.health.text == "Degraded · this machine is overloaded"
-    assert model.notice.text == f"{BUSY} 1 partition has no leader: writes to it are blocked."
+    assert model.notice.text == f"{BUSY} 1 partition has no leader, so writes to it are blocked."
 
     cluster.run(model, 100)
     model.apply([StarvationEnded(at_ms=cluster.now_ms, node_id=-1, wait_ms=900.0)], {}, 0, cluster.now_ms)

@@ -89,7 +89,7 @@ def test_a_new_epoch_of_the_same_leader_is_no_election() -> None:
         new_leader_epoch=epoch + 1,
         old_isr=partition.isr,
         new_isr=isr,
-        cause="its replicas were reassigned",
+        cause="the partition's replicas were reassigned",
     )
     written = ev.FirstWriteAcknowledged(
         at_ms=cluster.now_ms + 120,
@@ -251,7 +251,7 @@ def test_a_controlled_stop_leaves_no_gap() -> None:
     assert_numbers_agree(model)
     assert model.nodes[3].state is NodeState.STOPPED
     assert model.failover.longest_gap(0, model.now_ms)[0] == 0
-    assert model.notice is not None and model.notice.text == "Broker 3 is stopped. Every partition has a leader: writes continue."
+    assert model.notice is not None and model.notice.text == "Broker 3 is stopped. Every partition has a leader, so writes can continue."
 
 
 def test_a_leader_that_has_not_noticed_its_lost_majority_is_no_quorum() -> None:

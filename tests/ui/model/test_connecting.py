@@ -32,7 +32,10 @@ def test_a_loopback_listener_suggests_an_option_for_remote_clients(platform: str
     here, container, other = ways(USUAL, platform=platform)
     assert here.address == USUAL.bootstrap_servers
     assert (container.address, container.command) == ("", command)
-    assert container.note == "Brokers advertise 127.0.0.1. Inside a container, that address refers to the container itself. Start with:"
+    assert (
+        container.note == "Brokers advertise 127.0.0.1. Inside a container, that address refers to the container itself. "
+        "To allow these clients, start KafkaLab with:"
+    )
     assert (other.address, other.command) == ("", "kafkalab app --host 0.0.0.0")
 
 
@@ -57,7 +60,10 @@ def test_docker_desktop_brings_containers_to_the_loopback_and_linux_does_not() -
 def test_other_machines_cannot_use_an_advertised_localhost() -> None:
     wide = ListenerReach("PLAINTEXT", "", "localhost:9092", is_wide=True, serves_this_machine=True)
     other = ways(wide)[2]
-    assert other.note == "Remote clients can reach the brokers, but the brokers advertise localhost. Start with:"
+    assert (
+        other.note
+        == "Remote clients can reach the brokers, but the brokers advertise localhost. To allow these clients, start KafkaLab with:"
+    )
     assert other.command == f"kafkalab app --host 0.0.0.0 --advertised-host {NETWORK}"
     assert ways(wide, network=None)[2].command == "", "there are no other machines to serve"
 

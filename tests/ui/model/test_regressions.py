@@ -54,7 +54,7 @@ def test_writes_wait_for_a_killed_follower_until_it_leaves_the_isr() -> None:
     topic = inspect(model, Link.topic("orders"), model.now_ms)
     assert topic is not None and topic.badge == "▲ acks=all blocked"
     cluster.run(model, samples.SESSION_TIMEOUT_MS)
-    assert notice_of(model) == "Broker 3 is down. Every partition has a leader: writes continue."
+    assert notice_of(model) == "Broker 3 is down. Every partition has a leader, so writes can continue."
     assert model.health.text == "Degraded · 2 under-replicated"
 
 
@@ -233,7 +233,10 @@ def test_a_coordinator_that_was_paused_and_replaced_does_not_change_its_group() 
     )  # fmt: skip
     model.apply([expired], {}, 0, cluster.now_ms)
     assert (model.groups["billing"].state, len(model.groups["billing"].members)) == ("Stable", 2)
-    assert model.timeline[-1].headline == "broker 1 is no longer the coordinator of billing, but still reports it as empty in generation 9"
+    assert (
+        model.timeline[-1].headline
+        == "broker 1 is no longer the coordinator of billing, but still reports the group as empty in generation 9"
+    )
 
 
 def test_a_rebalance_is_measured_from_its_own_beginning() -> None:

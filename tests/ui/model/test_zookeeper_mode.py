@@ -49,7 +49,9 @@ def test_a_dead_controller_holds_its_znode_until_the_session_expires(model: Clus
     cluster.kill(1)
     cluster.run(model, 2_000)
     assert (model.health.text, model.controller_id, model.ensemble.holder_id) == ("No controller", -1, 1)
-    assert model.notice.text.startswith("Broker 1 is down. Broker 1 holds /controller until its session expires. 1 partition has no leader")
+    assert model.notice.text.startswith(
+        "Broker 1 is down. Broker 1 owns the /controller znode until its session expires. 1 partition has no leader"
+    )
     assert session_of(model, 1) == ("expires in 1.0 s", Tone.WARN)
     assert controller_steps(model, model.now_ms)[1][0][2:5] == ("+2,000 ms", "waiting", Tone.WARN)
     assert why(model, Link.controller()) == ["broker 1 killed"]
@@ -84,7 +86,7 @@ def test_a_deleted_controller_znode_needs_no_session_to_end(model: ClusterModel,
         "brokers notified",
         "broker 3 won against 1 and 2",
     ]
-    assert why(model, Link.controller())[0].endswith("Its session had not ended.")
+    assert why(model, Link.controller())[0].endswith("The controller's ZooKeeper session was still active.")
 
 
 def test_no_step_is_awaited_once_kraft_has_taken_over(model: ClusterModel, cluster: SampleZooKeeperCluster) -> None:

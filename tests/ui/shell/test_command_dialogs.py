@@ -169,7 +169,7 @@ def test_the_default_corrects_a_wrong_clock(context: WindowContext) -> None:
         ("1, -2", "-2 is not a broker id."),
         ("1, 9", "There is no broker 9."),
         ("2 2", "A broker can host only one replica of a partition."),
-        ("1, 2", "This is already the current replica assignment."),
+        ("1, 2", "The partition already has this replica assignment."),
         ("2, 3", ""),
     ],
 )

@@ -39,11 +39,11 @@ def test_the_inspector_shows_a_stale_leader(model: ClusterModel, healthy: Sample
     partition.replicas[1].log_end_offset, partition.replicas[1].lag = partition.log_end_offset + 28, 0
     said = inspect(model, partition.link, model.now_ms)
     assert said is not None and said.outlook is not None
-    assert _value(said, "log end of 1").endswith(" · 28 ahead")
+    assert _value(said, "log end on broker 1").endswith(" · 28 ahead")
     assert "Broker 1 still acts as the leader" in said.outlook.note
     partition.replicas[1].log_end_offset -= 28
     said = inspect(model, partition.link, model.now_ms)
-    assert said is not None and "(" not in _value(said, "log end of 1")
+    assert said is not None and "(" not in _value(said, "log end on broker 1")
 
 
 def test_brokers_that_are_starting_are_not_online(model: ClusterModel, healthy: SampleCluster) -> None:
@@ -62,8 +62,8 @@ def test_a_partition_after_its_leader_was_killed(model: ClusterModel, broken: Sa
     assert _value(said, "replicas") == "2, 3, 1"
     assert _value(said, "ISR") == "3, 1"
     assert _value(said, "left the ISR").startswith("2 · 2.")
-    assert _value(said, "log end of 2").startswith("offline at ")
-    offline = next(fact for fact in said.facts if fact.label == "log end of 2")
+    assert _value(said, "log end on broker 2").startswith("offline at ")
+    offline = next(fact for fact in said.facts if fact.label == "log end on broker 2")
     assert offline.tone is Tone.ERROR and offline.link == Link.node(2)
     assert said.outlook is not None
     assert [answer.succeeds for answer in said.outlook.answers] == [True, True, True]

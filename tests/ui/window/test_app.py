@@ -219,7 +219,7 @@ def test_a_cluster_whose_process_dies_can_be_started_again(qtbot: QtBot, tmp_pat
     options = ClusterOptions(data_dir=tmp_path / "data", port=0, brokers=1, controllers=1)
     assert run(options, settings_file=settings_file, on_shown=watch) == 0
     assert seen.get("killed")
-    assert seen.get("banner") == "The cluster process exited (signal 9). The cluster's nodes have also exited."
+    assert seen.get("banner") == "The cluster process exited (signal 9). The cluster's nodes have also stopped."
     assert seen["nodes"] == {NodeState.KILLED}
     assert seen["banner after the click"] == ""
     assert seen.get("left") == {NodeState.IN_SERVICE}

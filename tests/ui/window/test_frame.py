@@ -111,7 +111,7 @@ def test_a_dropped_file_goes_to_the_handler_that_accepts_it(window: MainWindow, 
     window.context.drop_handlers.clear()
     window.context.add_drop_handler("Read notes", lambda path: path.suffix == ".note", taken.append)
     drop("a.png")
-    assert window.stage.banner.text() == "KafkaLab cannot open a.png. Drag and drop supports: Read notes"
+    assert window.stage.banner.text() == "KafkaLab cannot open a.png. Supported drag-and-drop actions: Read notes"
     drop("가 #1.note")
     drop("b.note", "c.note")
     (menu,) = (candidate for candidate in window.findChildren(QMenu) if candidate.isVisible())

@@ -294,7 +294,7 @@ def test_the_notice_restarts_the_broker_and_tells_why(
 
 
 def test_a_failure_names_the_command(qtbot: QtBot, window: MainWindow, gateway: CommandGateway, host: NotingHost) -> None:
-    host.refuses = "Node 1 cannot be killed: it is stopping."
+    host.refuses = "Node 1 cannot be killed because it is stopping."
     window.selection.select(Link.node(1))
     _asked(qtbot, gateway, window.registry["node.kill"].trigger)
     assert "Could not kill broker 1." in window.stage.banner.text()

@@ -73,7 +73,7 @@ def test_a_diagnosis_has_the_button_that_fixes_it(qtbot: QtBot, window: MainWind
     click_in_sidebar(window, Link.topic("orders"))
     click_tab(window, "details")
     found = stage.diagnosis.shown
-    assert found is not None and found.headline == "3 partitions are under-replicated: reads and writes continue."
+    assert found is not None and found.headline == "3 partitions are under-replicated, but reads and writes continue."
     assert found.cause.startswith("Broker 2 is down.")
     with qtbot.waitSignal(window.gateway.finished):
         next(button for button in stage.diagnosis.findChildren(QPushButton) if button.text() == "Restart broker 2").click()
@@ -258,7 +258,7 @@ def test_partitions_without_a_commit_are_reported_separately_from_lag(window: Ma
     group.partitions = {tp: place for tp, place in group.partitions.items() if tp == TopicPartition("orders", 0)}
     found = window.context.diagnose(group.link)
     assert found is not None and found.headline == "billing has no members, and 7 records are unread."
-    assert "Records in orders-1, orders-2 are not counted" in found.cause
+    assert "The lag does not include orders-1, orders-2," in found.cause
 
 
 def test_a_page_lists_the_events_of_its_resource(window: MainWindow) -> None:

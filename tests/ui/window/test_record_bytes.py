@@ -52,7 +52,7 @@ def test_roll_clean_and_look_at_what_is_left(live: LiveWindow) -> None:
     live.trigger("log.roll")
     live.wait(lambda: cleaning_words(context.cluster, replica).startswith("Compaction is due"))
     clean(live)
-    live.wait(lambda: cleaning_words(context.cluster, replica) == "Everything is compacted." and replica.outline.holes == ((0, 1),))
+    live.wait(lambda: cleaning_words(context.cluster, replica) == "The log is fully compacted." and replica.outline.holes == ((0, 1),))
 
     gone, kept = (show_record_bytes(context, 1, "prices", 0, offset) for offset in (0, 2))
     live.wait(lambda: kept.batch and "Compaction has removed" in gone.where.text())

@@ -227,7 +227,7 @@ def test_the_window_of_a_file_appears_at_the_wanted_moment(scene: Scene, recordi
     monkeypatch.setattr("kafkalab.ui.bridge.recording_feed.SLICE_S", 0)
     assert scene.window.history.recording is not None
     opened = recordings.show(Path("long.kafkalab"), scene.window.history.recording.copy(), scene.killed_ms)
-    assert "when the recording has loaded" in opened.window.past_bar.sentence.whole_text()
+    assert "after the recording has loaded" in opened.window.past_bar.sentence.whole_text()
     while not opened.window.isVisible():
         assert opened.feed.is_reading
         opened.feed.read_some()

@@ -219,7 +219,7 @@ def test_a_second_start_keeps_topics_and_id_and_another_id_is_rejected() -> None
         assert "PartitionCount: 2" in said and "cleanup.policy=compact" in said
         assert host.cluster_id == "shop" and "new" in host.describe().topics
     with (
-        pytest.raises(HostError, match="contains cluster shop, not other"),
+        pytest.raises(HostError, match="belongs to cluster shop, but cluster ID other was requested"),
         running(options_of("CLUSTER_ID=other", **SMALL, data_dir=Path("data"))),
     ):
         pass

@@ -104,7 +104,7 @@ def test_the_port_option_never_puts_two_listeners_on_one_port() -> None:
 
 @pytest.mark.parametrize(
     ("content", "words"),
-    [(b'{"mine": 1}', "field version is missing"), (b"[]", "wrong type"), (b"{", "not valid JSON at line 1"), (b"\xff", "not UTF-8")],
+    [(b'{"mine": 1}', "field version is missing"), (b"[]", "wrong type"), (b"{", "invalid JSON at line 1"), (b"\xff", "not UTF-8")],
 )
 def test_a_foreign_cluster_file_is_described_in_plain_words(tmp_path: Path, content: bytes, words: str) -> None:
     (tmp_path / "cluster.json").write_bytes(content)

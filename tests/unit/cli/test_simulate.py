@@ -21,12 +21,12 @@ BUSY_S = 2.5
 @pytest.mark.parametrize(
     ("arguments", "said"),
     [
-        (("--seeds", "0"), "--seeds was 0; it must be 1 or more."),
-        (("--minutes", "0"), "--minutes was 0; it must be more than 0."),
-        (("--minutes", "nan"), "--minutes was nan; it must be more than 0."),
-        (("--jobs", "-1"), "--jobs was -1; it must be 0 or more."),
-        (("--seconds", "-1"), "--seconds was -1; it must be 0 or more."),
-        (("--partitions", "0"), "--partitions was 0; it must be 1 or more."),
+        (("--seeds", "0"), "--seeds must be at least 1, not 0."),
+        (("--minutes", "0"), "--minutes must be greater than 0, not 0."),
+        (("--minutes", "nan"), "--minutes must be greater than 0, not nan."),
+        (("--jobs", "-1"), "--jobs must be at least 0, not -1."),
+        (("--seconds", "-1"), "--seconds must be at least 0, not -1."),
+        (("--partitions", "0"), "--partitions must be at least 1, not 0."),
         (("--brokers", "0"), "The number of brokers must be from 1 to 99, not 0."),
         (("--controllers", "100"), "The number of controllers must be from 1 to 99, not 100."),
         (("--trace", "nowhere/wrong.json"), "nowhere/wrong.json: No such file or directory"),

@@ -105,7 +105,7 @@ def test_records_settings_and_offsets_arrive_and_the_source_is_only_read(pair):
     pair.target.delete_topic("mixed")
     assert not pair.copy("mixed", last=170).problems
     assert contents(read_topic(pair.target.bootstrap_servers, "mixed")) == [entry[-170:] for entry in contents(sent)]
-    assert any("Older records cannot be added" in note for note in pair.plan("mixed").notes)
+    assert any("cannot be added, because an earlier run started copying" in note for note in pair.plan("mixed").notes)
 
 
 def test_copy_since_a_time_starts_mid_batch_and_a_second_run_is_incremental(pair):
@@ -150,7 +150,9 @@ def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, mo
     pair.add(topic, [-1], client=pair.there)
     report = pair.copy(topic)
     assert (report.arrived, report.equal) == ({topic: 100}, {topic: 100 - gone})
-    assert [f"the source still has ({gone})" in problem for problem in report.problems] == ([True] if gone else [])
+    assert [f"still exist on the source have been deleted from the target ({gone})" in problem for problem in report.problems] == (
+        [True] if gone else []
+    )
     assert report.differences == [f"{topic}-0: the target also has records that were not written by this copy operation (up to 1)."]
     assert [number for number in pair.numbers(topic) if number >= 0] == list(range(gone, 100))
 
@@ -271,7 +273,7 @@ def test_a_target_that_has_lost_records_is_not_continued(pair):
     pair.copy("lost")
     partition = TopicPartition("lost", 0)
     save_bookmarks(pair.there, group, {partition: load_bookmarks(pair.there, group)[partition]._replace(target_end=12, copied=12)})
-    assert pair.copy("lost").problems == ["Target: lost-0: The log has lost records and now ends before offset 12."]
+    assert pair.copy("lost").problems == ["Target: lost-0: The log was truncated and now ends before offset 12."]
 
 
 def test_a_source_that_has_lost_records_is_rejected_by_the_plan(pair):
@@ -280,7 +282,8 @@ def test_a_source_that_has_lost_records_is_rejected_by_the_plan(pair):
     pair.copy("restored")
     save_bookmarks(pair.there, group, {partition: load_bookmarks(pair.there, group)[partition]._replace(source_end=12)})
     with pytest.raises(
-        CopyError, match=r"restored-0: the source has lost records\. It now ends at offset 10, but an earlier run copied it up to 12"
+        CopyError,
+        match=r"restored-0: the source has lost records\. Its log now ends at offset 10, but an earlier run copied up to offset 12",
     ):
         pair.copy("restored")
 
@@ -322,7 +325,7 @@ def test_an_open_transaction_ends_the_copy_and_a_group_with_members_rejects(pair
     producer.begin_transaction()
     producer.produce("open", b"3")
     assert producer.flush(WAIT_S) == 0
-    assert "ends at offset 3, where an open transaction starts" in pair.plan("open").notes[0]
+    assert "stops at offset 3 because an open transaction starts there" in pair.plan("open").notes[0]
     assert pair.copy("open").equal == {"open": 3}
     producer.commit_transaction(WAIT_S)
     with closing(Consumer({"bootstrap.servers": pair.target.bootstrap_servers, "group.id": "busy", "log_level": 0})) as member:
@@ -401,7 +404,7 @@ def test_a_key_whose_tombstone_was_cleaned_between_runs_is_reported(pair):
 
     wait_for(is_cleaned, "the tombstone is cleaned")
     (problem,) = pair.copy("erased").problems
-    assert "keys that the source has deleted (1, for example '3')" in problem
+    assert "keys that have been deleted from the source still exist on the target (1, for example '3')" in problem
     write_first(pair.there, "erased", tombstone)
     assert not pair.copy("erased").problems
 
@@ -415,9 +418,9 @@ def test_a_copy_is_not_complete_while_one_side_has_more(pair, policy, noun):
     assert "newer records (up to 1)" in run_copy(plan).differences[0]
     delete_records(pair.here, {TopicPartition(topic, 0): 2})
     report = pair.copy(topic)
-    assert not report.problems and f"{noun} that the source has deleted (2" in report.differences[0]
+    assert not report.problems and f"{noun} that have been deleted from the source still exist on the target (2" in report.differences[0]
     delete_records(pair.there, {TopicPartition(topic, 0): 3})
-    assert f"{noun} that the source still has (1" in pair.copy(topic).problems[0]
+    assert f"{noun} that still exist on the source have been deleted from the target (1" in pair.copy(topic).problems[0]
 
 
 def test_temporary_configs_are_restored_after_a_failure_and_after_a_kill(pair, monkeypatch):
@@ -557,6 +560,6 @@ def test_an_overlap_is_found_although_the_target_replaced_the_timestamps(pair):
 def test_the_advice_for_rejected_records_works(pair):
     pair.numbered("keyless", 0)
     write_first(pair.here, "keyless", build_batch([Record(0, NOW_MS, None, b"7")]))
-    assert "Change its configs" in pair.copy("keyless", config={"cleanup.policy": "compact"}).verdict
+    assert "Change the topic's configs" in pair.copy("keyless", config={"cleanup.policy": "compact"}).verdict
     running._alter(pair.there, "keyless", {"cleanup.policy": "delete"})
     assert pair.copy("keyless").is_complete and pair.numbers("keyless") == [7]

@@ -132,7 +132,7 @@ def test_invalid_faults_are_rejected(host: ClusterHost) -> None:
         (lambda: host.jump_clock(1, -1e30), "limited to one million years"),
         (lambda: host.fill_disk(1, free_bytes=-1), "free bytes must be 0 or more"),
         (lambda: host.reset_offsets("billing", seconds_ago=float("nan")), "a number of seconds"),
-        (lambda: host.reset_offsets("billing", seconds_ago=10**400), "at most a million years"),
+        (lambda: host.reset_offsets("billing", seconds_ago=10**400), "cannot exceed one million years"),
         (lambda: host.lose(1, 2, 1.5), "from 0 to 1"),
         (lambda: host.slow(1, 2, -5), "at least 1 byte per second"),
         (lambda: host.heal(77), "Node 77 does not exist"),

@@ -206,9 +206,9 @@ def test_text_commands_that_make_no_sense_are_rejected_with_the_reason(host: Clu
     host.start()
     host.kill(1)
     for order in (host.kill, host.stop, host.pause, host.resume):
-        with pytest.raises(HostError, match=r"Node 1 cannot be .*: it is killed"):
+        with pytest.raises(HostError, match=r"Node 1 cannot be .* because it is killed"):
             order(1)
-    with pytest.raises(HostError, match="Node 2 cannot be started: it is running"):
+    with pytest.raises(HostError, match="Node 2 cannot be started because it is running"):
         host._supervisor.start(2)
     with pytest.raises(HostError, match=r"Node 9 does not exist\. Available nodes: 1, 2, 3, 101, 102, 103"):
         host.kill(9)

@@ -173,5 +173,5 @@ def test_a_migration_reports_blockers_and_resumes(tmp_path: Path) -> None:
         lab.restart(201)
         lab.kill(2)
         lab.migrate_to_kraft("dual_write")
-    with Lab(data_dir=tmp_path, **{**SMALL, "brokers": 1}) as lab, pytest.raises(HostError, match="with brokers 2 included"):
+    with Lab(data_dir=tmp_path, **{**SMALL, "brokers": 1}) as lab, pytest.raises(HostError, match="so that it includes brokers 2"):
         lab.migrate_to_kraft()

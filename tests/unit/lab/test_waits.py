@@ -49,7 +49,7 @@ def test_wait_for_group_counts_members(lab):
     with closing(Consumer({**lab.client_config(), "group.id": "readers", "group.protocol": "consumer"})) as consumer:
         consumer.subscribe(["members"])
         assert len(lab.wait_for_group("readers", 1).members) == 1
-        with pytest.raises(HostError, match="member count is 1"):
+        with pytest.raises(HostError, match="members: 1"):
             lab.wait_for_group("readers", 2, timeout=0)
     assert lab.wait_for_group("readers", 0).state == "Empty"
 
@@ -64,7 +64,7 @@ def test_wait_for_no_lag_counts_uncommitted_partitions_but_not_markers_or_aborte
             producer.produce("payments", b"payment", partition=1)
             producer.flush(WAIT_S)
             end_transaction(WAIT_S)
-    with pytest.raises(HostError, match="its lag on payments-1 is"):
+    with pytest.raises(HostError, match=r"the group has a lag of \d+ on payments-1"):
         lab.wait_for_no_lag("billing", timeout=0)
     lab.set_offsets("billing", {"payments-1": 1})
     lab.wait_for_no_lag("billing")
@@ -75,7 +75,7 @@ def test_wait_for_no_lag_counts_uncommitted_partitions_but_not_markers_or_aborte
 def test_wait_for_hits_returns_the_state_of_the_rule(lab):
     lab.create_topic("hits", 1)
     with lab.add_rule("Produce", error="NOT_ENOUGH_REPLICAS", times=2) as rule, Producer(lab.client_config()) as producer:
-        with pytest.raises(HostError, match="has 0 of 2 expected hits"):
+        with pytest.raises(HostError, match="was triggered 0 of the expected 2 times"):
             lab.wait_for_hits(rule.id, 2, timeout=0)
         producer.produce("hits", b"value")
         assert lab.wait_for_hits(rule.id, 2).hits == 2

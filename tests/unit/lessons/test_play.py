@@ -319,15 +319,18 @@ def test_a_trial_shows_the_specific_reason_or_else_the_fallback(tmp_path, clock)
 @pytest.mark.parametrize(
     ("steps", "message"),
     [
-        (with_lines(ANY_BROKER, "wrong: kill 2"), "wrong solution in line 4: it is accepted"),
-        (with_lines(ANY_BROKER, "wrong: kill 2", "undo: start-again"), "it is accepted"),
-        (KILL + with_lines(TASK, "wrong: kill 3; restart 1"), "it is accepted"),
+        (with_lines(ANY_BROKER, "wrong: kill 2"), "wrong solution in line 4: the wrong solution is accepted"),
+        (with_lines(ANY_BROKER, "wrong: kill 2", "undo: start-again"), "the wrong solution is accepted"),
+        (KILL + with_lines(TASK, "wrong: kill 3; restart 1"), "the wrong solution is accepted"),
         (with_lines(EXPLAINED, "wrong: kill 2", "wrong: kill 3"), "line 6: no explanation is shown"),
         (with_lines(EXPLAINED, "wrong: kill 9"), "There is no node 9"),
-        (with_lines(EXPLAINED, "wrong: kill 2", "undo: restart 3"), "remains after 'undo:'"),
-        (with_lines(EXPLAINED, "wrong: kill 2", "undo: kill 1"), "'undo:' solves the step"),
-        (with_lines(EXPLAINED, "do: pause 2", "do: restart 2"), "on the correct path: state 2 != running"),
-        (with_lines(KILL, "unexpected: state 1 = paused", "do: pause 1") + "Unexpected: Oh.", "on the correct path: state 1 = paused"),
+        (with_lines(EXPLAINED, "wrong: kill 2", "undo: restart 3"), "is still shown after 'undo:'"),
+        (with_lines(EXPLAINED, "wrong: kill 2", "undo: kill 1"), "'undo:' line completes the step"),
+        (with_lines(EXPLAINED, "do: pause 2", "do: restart 2"), "the correct solution triggers a warning or a failure: state 2 != running"),
+        (
+            with_lines(KILL, "unexpected: state 1 = paused", "do: pause 1") + "Unexpected: Oh.",
+            "the correct solution triggers a warning or a failure: state 1 = paused",
+        ),
         (
             with_lines(ANY_BROKER, "also: kill 2") + with_lines(KILL, "prepare: restart 1", "prepare: wait running-nodes = 3"),
             "with 'also:' number 1: step 2 (line 8): This condition was not met",

@@ -154,4 +154,4 @@ def test_a_broker_without_zookeeper_says_what_to_do(ports: Iterator[int]) -> Non
     lines += [f"zookeeper.connect=localhost:{next(ports)}", "zookeeper.connection.timeout.ms=100"]
     Path("server.properties").write_text("\n".join(lines))
     ended = command("server-start", "server.properties")
-    assert ended.returncode == 1 and "Start it, or check zookeeper.connect." in ended.stderr
+    assert ended.returncode == 1 and "Start ZooKeeper, or check zookeeper.connect." in ended.stderr

@@ -40,7 +40,7 @@ def test_start_stop_and_changes_return_at_once_without_a_cluster() -> None:
 
 def test_invalid_rates_and_acks_are_rejected() -> None:
     workload = Workload(NOWHERE)
-    with pytest.raises(ValueError, match="the rate must be between 0 and 50000 records a second, not -1"):
+    with pytest.raises(ValueError, match="the rate must be between 0 and 50000 records per second, not -1"):
         workload.set_rate(-1)
     with pytest.raises(ValueError, match="acks must be 0, 1 or all, not '7'"):
         workload.set_acks("7")

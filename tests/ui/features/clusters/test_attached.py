@@ -93,7 +93,7 @@ def test_a_cluster_is_followed_through_work_and_failures(qtbot: QtBot, tmp_path:
         window, model = user.session.window, user.session.cluster
         yield from _work_is_shown(user, lab.bootstrap_servers)
         assert "as a client" in user.why_not("node.kill") and "as a client" in (yield from user.do(call("kill", 1)))
-        assert "only available on clusters that KafkaLab runs" in user.why_not("traffic.toggle")
+        assert "only available on clusters managed by KafkaLab" in user.why_not("traffic.toggle")
         window.context.show_page(CLIENTS)
         assert window.stage.tab.key == "groups"
         window.registry["go.clients"].trigger()

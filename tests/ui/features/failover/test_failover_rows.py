@@ -98,6 +98,9 @@ def test_the_notice_names_the_first_and_the_last_client_that_wrote_again() -> No
     cluster.run(model, samples.SESSION_TIMEOUT_MS + 500)
     assert model.notice is not None and "writes resumed after 9.0" in model.notice.text
     _first_write(model, "my-shop", 1, 12_400)
-    assert "the first client resumed writing after 9.0" in model.notice.text and "the last (my-shop) after 21.4" in model.notice.text
+    assert (
+        "The first client resumed writing after 9.0" in model.notice.text
+        and "the last client (my-shop) resumed after 21.4" in model.notice.text
+    )
     _first_write(model, "a-job-that-runs-hourly", 4, 13_000)
     assert "(my-shop)" in model.notice.text, "it did not write before either"

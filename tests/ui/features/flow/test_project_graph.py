@@ -67,7 +67,7 @@ def test_a_large_project_is_bundled_without_losing_traffic_or_problems() -> None
     model = ClusterModel()
     add_large_project(model)
     graph, stuck = project_graph(model), NodeId("application", "pricing-service-6")
-    graph.nodes[stuck] = graph.nodes[stuck]._replace(warning="Stuck on one offset")
+    graph.nodes[stuck] = graph.nodes[stuck]._replace(warning="Stuck at the same offset")
     small = bundled(graph)
     assert graph.prefix == "com.example.shop."
     assert len(small.nodes) == 17 and stuck in small.nodes

@@ -83,7 +83,7 @@ def test_each_step_shows_the_matching_cluster_state(
     panel.stepper.arrived.connect(lambda: visited.append(panel.stepper.index))
     window.registry["scenario.play"].trigger()
     qtbot.waitUntil(lambda: not panel.stepper.is_playing, timeout=WAIT_MS)
-    assert visited == list(range(len(panel.rows))) and panel.rows[-1].words.text() == "The guarantee held."
+    assert visited == list(range(len(panel.rows))) and panel.rows[-1].words.text() == "The guarantee was upheld."
     assert not window.registry["scenario.next"].isEnabled()
     assert [window.cluster.ledger.count(Scope("orders"), kind)[0] for kind in ("acknowledged", "in_doubt")] == [4, 0]
 
@@ -127,4 +127,4 @@ def test_a_card_opens_its_scenario_and_each_step_has_its_page(
         assert window.stage.current == (GROUP if step.sight.group else TOPIC if step.sight.topic else CLUSTER)
         assert not step.sight.topic or window.context.topic == step.sight.topic
         window.registry["scenario.next"].trigger()
-    assert panel.rows[-1].words.text() == "The guarantee held."
+    assert panel.rows[-1].words.text() == "The guarantee was upheld."

@@ -127,7 +127,7 @@ def test_a_lesson_from_step_to_step(window: MainWindow, tmp_path: Path) -> None:
     QTest.keyClick(button(guide, "lesson.next"), Qt.Key.Key_Return)
     assert run.calls == ["do", 0]
     guide.show_view(view_of(Phase.EXPLAINING, is_done=True, chosen=0, right=1, explanation=text("5 are lost."), **question))
-    assert {"That is not the right answer.", "5 are lost.", "You have finished."} <= set(shown(guide).split("\n"))
+    assert {"That is not the right answer.", "5 are lost.", "You have completed all steps."} <= set(shown(guide).split("\n"))
     assert "Nothing\n\nThat is not the right answer.\n✓\nA loss" in shown(guide)
     assert LessonProgress(tmp_path / FILE_NAME).done == {str((tmp_path / "loss.md").resolve())}
 

@@ -114,14 +114,14 @@ def test_a_loss_is_shown_everywhere_until_it_is_dismissed(window: MainWindow, qt
     assert chain(window)[:3] == [f"broker 2 acknowledged 5 records from {PRODUCER} with acks=1", "broker 2 killed", "broker 2 fenced"]
     assert [tab.counts.tiles[kind].number.whole_text() for kind in ("acknowledged", "lost", "duplicated")] == ["100", "5", "0"]
     assert not obstacles(tab)
-    qtbot.waitUntil(lambda: "not in the captured requests" in tab.lost.caption.whole_text(), timeout=60_000)
+    qtbot.waitUntil(lambda: "not found in the captured requests" in tab.lost.caption.whole_text(), timeout=60_000)
 
     button(box, "Dismiss").click()
     window.refresh()
     assert button(window.top_bar, "lost") is None and context.diagnose(producer) is None
     assert tab.counts.tiles["lost"].number.whole_text() == "5"
     lose(window, 7, limits=("unreported",))
-    assert button(window.top_bar, "7 records lost") and box.shown.cause.endswith("There may be more.")
+    assert button(window.top_bar, "7 records lost") and box.shown.cause.endswith("The actual number may be higher.")
     assert tab.counts.tiles["lost"].number.whole_text() == "at least 7" and "7 records" in chain(window)[0]
 
 

@@ -286,7 +286,7 @@ def test_a_search_that_waits_for_a_broker_can_be_stopped_and_continued(live, vie
         view.stop.click()
         live.wait(view.rest.isVisible)
         view.refresh()
-        assert view.table.accessibleDescription() == "Stopped before any records were found."
+        assert view.table.accessibleDescription() == "The search was stopped before any records were found."
     finally:
         live.lab.resume(1)
     view.rest.click()

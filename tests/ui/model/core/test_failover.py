@@ -36,14 +36,14 @@ def test_the_mark_of_a_fencing_has_its_elections_and_its_first_and_last_write() 
     assert not history.take_changed()
     history.count_first_write(1_024)
     assert history.take_changed()
-    assert history.marks[-1].label == "fenced, 4 elections, writes resumed +24 ms"
+    assert history.marks[-1].label == "fenced, 4 elections, writes resumed after 24 ms"
     history.count_first_write(1_530)
     assert history.take_changed()
     history.count_first_write(1_030)
     assert not history.take_changed(), "neither the first nor the last"
     history.count_first_write(99_000)
     assert not history.take_changed(), "no client wanted to write before"
-    assert history.marks[-1].label == "fenced, 4 elections, writes resumed +24 ms to +530 ms"
+    assert history.marks[-1].label == "fenced, 4 elections, writes resumed after 24 ms to 530 ms"
 
 
 def test_changed_marker_text_counts_as_a_change() -> None:

@@ -104,7 +104,7 @@ def test_single_links_have_rows_of_their_own(model: ClusterModel, cluster: sampl
         "traffic from broker 1 to broker 2 is blocked",
         "broker 3 and clients are isolated from each other",
         "link between broker 1 and broker 3: 100 ms delay",
-        "clock of broker 2 jumped by -30 s",
+        "clock on broker 2 shifted by -30 s",
     ]
     assert rows[0].link == Link.between(1, 2) and rows[1].link == Link.between(3, CLIENTS)
     assert model.nodes[2].clock_offset_s == -30
@@ -119,9 +119,9 @@ def test_a_healthy_cluster_with_a_cut_link_is_not_called_healthy(model: ClusterM
     assert model.health.level is HealthLevel.HEALTHY, "late is not broken"
     cluster.cut(1, 2)
     cluster.feed(model)
-    assert model.health.text == "Degraded · acks=all blocked, 1 link cut"
+    assert model.health.text == "Degraded · acks=all blocked, 1 link down"
     assert model.notice is not None
-    assert model.notice.text.startswith("Broker 2 receives no traffic from broker 1. acks=all writes are blocked on ")
+    assert model.notice.text.startswith("Broker 2 is not receiving traffic from broker 1. acks=all writes are blocked on ")
     assert [action.action for action in model.notice.actions] == ["heal", "show", "why"]
     cluster.heal(1, 2)
     cluster.feed(model)
@@ -235,7 +235,7 @@ def test_a_change_of_the_elr_alone_has_a_row(model: ClusterModel, cluster: sampl
         cause="broker 3 stopped uncleanly", old_elr=(3,), new_elr=(),
     )  # fmt: skip
     model.apply([event], {}, 0, cluster.now_ms)
-    assert (model.timeline[-1].headline, model.timeline[-1].tone) == ("orders-0 eligible to lead 3 → none", Tone.WARN)
+    assert (model.timeline[-1].headline, model.timeline[-1].tone) == ("orders-0 eligible leader replicas 3 → none", Tone.WARN)
 
 
 def test_replicas_that_are_being_added_do_not_make_a_partition_under_replicated(model: ClusterModel) -> None:
@@ -262,7 +262,7 @@ def test_below_min_isr_the_high_watermark_is_frozen() -> None:
     zero, acks_one, every = outlook.answers
     assert zero.succeeds and acks_one.succeeds and not every.succeeds
     assert acks_one.tone is Tone.WARN and acks_one.glyph == "▲" and acks_one.text.startswith("yes, but reads stop at ")
-    assert "consumers see nothing newer" in outlook.note
+    assert "consumers cannot read newer records" in outlook.note
 
 
 def test_a_topic_with_fewer_replicas_than_min_isr_needs_all_of_them() -> None:
@@ -278,7 +278,7 @@ def test_the_notice_reports_the_most_severe_problem(model: ClusterModel) -> None
     assert model.notice is not None
     assert (
         model.notice.text
-        == "Brokers 2 and 3 are down. 9 partitions have fewer in-sync replicas than min.insync.replicas: acks=all writes fail."
+        == "Brokers 2 and 3 are down. 9 partitions have fewer in-sync replicas than min.insync.replicas, so acks=all writes fail."
     )
     cluster.kill(1)
     cluster.run(model, 2_000)
@@ -311,7 +311,7 @@ def test_the_notice_tells_what_a_cut_costs(model: ClusterModel, cluster: samples
     cluster.heal()
     cluster.cut(1, 2)
     cluster.cut(3, 2)
-    assert notice().startswith("Broker 2 receives no traffic from brokers 1, 3. acks=all writes are blocked on ")
+    assert notice().startswith("Broker 2 is not receiving traffic from brokers 1, 3. acks=all writes are blocked on ")
     cluster.cut(2, 3)
     assert notice().startswith("Broker 2 is isolated from brokers 1, 3. ")
 
@@ -417,7 +417,7 @@ def test_reports_from_a_fenced_coordinator_are_ignored(model: ClusterModel, clus
     level = lv.GroupLevel(coordinator_id=1, state="Empty", generation=9, protocol_type="consumer", protocol="", leader_id="", members=())
     model.apply([stale], {lv.GroupKey("billing"): level}, 0, cluster.now_ms)
     assert (group.state, group.generation) == before[:2] and group.members
-    assert "broker 1 is no longer the coordinator of billing, but still reports it as empty in generation 9" in [
+    assert "broker 1 is no longer the coordinator of billing, but still reports the group as empty in generation 9" in [
         row.headline for row in model.timeline
     ]
     cluster.heal()
@@ -458,12 +458,12 @@ def test_a_leader_that_does_not_know_of_its_replacement_is_shown(model: ClusterM
     tell(is_leader=False)
     assert "still acts as the leader" not in note() and model.stale_leads(1) == led - 1
     assert tell(is_leader=True) == (
-        "Broker 1 is isolated and offline. Broker 1 is unaware that its partitions have new leaders "
+        "Broker 1 is isolated and offline. Broker 1 has not detected that its partitions have new leaders "
         "and still serves clients with stale metadata. Writes to it without acks=all will be lost."
     )
     assert model.stale_leads(1) == led
     assert note().endswith(
-        "Broker 1 still acts as the leader: clients with stale metadata write to it, and those records will be truncated."
+        "Broker 1 still acts as the leader. Clients with stale metadata write to it, and those records will be truncated."
     )
     # No new leader is elected. The old leader is the only eligible replica, so its records are kept.
     orphan = ev.PartitionChanged(
@@ -482,9 +482,9 @@ def test_a_leader_that_does_not_know_of_its_replacement_is_shown(model: ClusterM
     model.apply([orphan], {}, 0, cluster.now_ms)
     assert tell(is_leader=True) == (
         "Broker 1 is isolated and offline. 1 partition has no leader. "
-        "Broker 1 is unaware of this and still serves clients with stale metadata."
+        "Broker 1 has not detected the loss of leadership and still serves clients with stale metadata."
     )
-    assert note().endswith("Broker 1 still acts as the leader: clients with stale metadata write to it.")
+    assert note().endswith("Broker 1 still acts as the leader. Clients with stale metadata write to it.")
     answers = write_outlook(partition, 1, model.faults, stale_leaders=model.stale_leaders(partition)).answers
     assert [(response.acks, response.succeeds, response.text) for response in answers] == [
         ("0", True, "yes, on 1 (isolated)"),

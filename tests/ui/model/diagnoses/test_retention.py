@@ -116,7 +116,10 @@ def test_the_policy_and_the_end_of_the_active_segment_in_words() -> None:
     assert policy_words(week._replace(retention_bytes=10**6)) == "kept for 7 d (retention.ms) and up to 1.00 MB (retention.bytes)"
     assert policy_words(RetentionFacts()) == "kept forever (retention.ms=-1)"
     assert policy_words(RetentionFacts(deletes=False)) == "compacted by key (cleanup.policy=compact)"
-    assert closing_words(week) == "Receives new records. Rolled at 1.00 GB (segment.bytes) or 1 d after its first record (segment.ms)."
+    assert (
+        closing_words(week) == "New records are appended to this segment. It rolls when it reaches 1.00 GB (segment.bytes), or 1 d "
+        "after its first record (segment.ms)."
+    )
     assert closing_words(RetentionFacts()) == ""
     assert [plain_span(ms) for ms in (100, 60_000, 90_000, 3_600_000, DAY_MS + 3_600_000)] == [
         "100 ms",

@@ -24,7 +24,7 @@ def test_timeline_text_for_a_failover() -> None:
         "orders-1 leader 2 → 3, epoch 4 → 5, ISR 2, 3, 1 → 3, 1",
         "broker 2 was fenced · leaderless for 1,540 ms · elected from the ISR",
     ) in said
-    assert ("payments-0, payments-2, clicks-2: new leaders 3, 1, 3", "same cause · 3 elections") in said
+    assert ("payments-0, payments-2, clicks-2: new leaders 3, 1, 3", "3 elections with the same cause") in said
     assert model.timeline[-1].tone is Tone.OK
     numbers = [row.number for row in model.timeline]
     assert numbers == list(range(len(numbers)))
@@ -104,9 +104,9 @@ def test_a_rebalance_has_one_row_for_its_course_and_one_for_its_end() -> None:
     model.apply([group_moves(1.0, "Empty", preparing, 0, "member a joined", 1)], {}, 0, 1.0)
     assert [row.headline for row in model.timeline] == ["billing is rebalancing, generation 0"]
     story = [
-        group_moves(2.0, preparing, completing, 1, "every member joined", 1),
+        group_moves(2.0, preparing, completing, 1, "all members joined", 1),
         group_moves(3.0, completing, preparing, 1, "member b joined", 2),
-        group_moves(2_004.0, preparing, completing, 2, "every member joined", 2),
+        group_moves(2_004.0, preparing, completing, 2, "all members joined", 2),
         group_moves(2_005.0, completing, "Stable", 2, "leader a assigned it", 2),
     ]
     model.apply(story, {}, 0, 2_010.0)
@@ -178,10 +178,10 @@ def test_topics_that_cannot_be_created_share_a_row_for_one_cause() -> None:
     model.apply([failed("orders", node_id=2), failed("bills"), failed("a.b", cause="it collides with a_b")], {}, 0, 1.0)
     assert [(row.headline, row.detail) for row in model.timeline] == [
         (
-            "topics orders, bills, requested by clients, cannot be created",
+            "topics orders, bills were requested by clients but cannot be created",
             "default.replication.factor is 3, but the cluster has only 1 broker",
         ),
-        ("topic a.b, requested by a client, cannot be created", "it collides with a_b"),
+        ("topic a.b was requested by a client but cannot be created", "it collides with a_b"),
     ]
 
 

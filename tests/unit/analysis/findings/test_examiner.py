@@ -92,8 +92,8 @@ def test_a_state_finding_becomes_a_warning_in_a_stable_cluster_and_reports_its_r
     assert [finding.severity for finding in bench.at(0)] == ["hint", "hint"]
     assert [finding.client_id for finding in bench.at(4, [NodeStopped(at_ms=4_000, node_id=1, cause="you")])] == ["long"]
     assert [bench.at(seconds)[0].severity for seconds in (8, 9)] == ["hint", "warning"]
-    assert bench.at(21)[0].text == "It waits. This was the state when the client was last seen."
-    assert [bench.at(seconds)[0].text for seconds in (30, 31)] == ["It waits. This is resolved."] * 2
+    assert bench.at(21)[0].text == "It waits. This problem was still present when the client was last seen."
+    assert [bench.at(seconds)[0].text for seconds in (30, 31)] == ["It waits. This problem has been resolved."] * 2
 
 
 def test_invented_client_ids_are_bounded_and_their_text_stays_on_one_line() -> None:

@@ -40,7 +40,10 @@ def examine(diagnosis: RejectedRequest, seconds: float, *rows: Row, weight: int 
 
 def test_a_denied_write_is_resolved_only_by_the_same_client_and_topic(diagnosis: RejectedRequest) -> None:
     (finding,) = examine(diagnosis, 1, write(Errors.TOPIC_AUTHORIZATION_FAILED))
-    assert finding.text == "shop received TOPIC_AUTHORIZATION_FAILED in response to Produce for orders-0. Reason: the ACLs do not allow it."
+    assert (
+        finding.text
+        == "shop received TOPIC_AUTHORIZATION_FAILED in response to Produce for orders-0. Reason: the ACLs do not allow this request."
+    )
     assert examine(diagnosis, 600, write(topic="refunds"), write(client_id="billing")) == [finding]
     assert examine(diagnosis, 601, write())[0].is_resolved
 

@@ -216,7 +216,7 @@ def test_skipped_records_name_the_reset_or_the_deletion(story: Story) -> None:
     story.add(ev.OffsetsReset, 9, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 2, 9),))
     story.add(ev.SegmentsDeleted, 8, 1, topic="orders", partition=0, count=1, size_bytes=1, log_start_offset=9, cause="retention.ms")
     assert story.why(entry) == ["offsets of group billing reset", "7 records were never delivered to billing"]
-    assert story.why(entry._replace(cause="deleted"))[0] == "orders-0 on node 1: 1 old segment deleted, log start 9"
+    assert story.why(entry._replace(cause="deleted"))[0] == "orders-0 on node 1: 1 old segment deleted, log now starts at offset 9"
 
 
 def test_a_later_reset_does_not_take_the_place_of_the_cause(story: Story) -> None:
@@ -233,8 +233,8 @@ def test_skipped_records_follow_their_cause_regardless_of_timestamps(story: Stor
     story.add(ev.SegmentsDeleted, 9.001, 1, topic="orders", partition=0, count=1, size_bytes=9, log_start_offset=9, cause="retention.ms")
     assert story.line(entry).split(" → ") == [
         "configs of topic orders changed · retention.ms=1",
-        "orders-0 on node 1: 1 old segment deleted, log start 9 · retention.ms, 9 bytes",
-        "7 records were never delivered to billing · the log start offset moved past these records",
+        "orders-0 on node 1: 1 old segment deleted, log now starts at offset 9 · retention.ms, 9 bytes",
+        "7 records were never delivered to billing · the log start offset advanced past these records",
     ]
 
 
@@ -243,7 +243,7 @@ def test_records_at_the_offsets_of_lost_ones_are_skipped_because_of_the_election
     entry = LedgerEntry("skipped", "orders", 0, 5, 10, 5, "seek", *fetches, group="billing")
     story.failover()
     assert story.why(entry)[-2:] == [ELECTED, "5 records were never delivered to billing"]
-    assert story.line(entry).endswith("the offsets of lost records that the group had already fetched")
+    assert story.line(entry).endswith("offsets that the group had already fetched before the original records were lost")
     assert story.why(entry._replace(cause="commit", step=LedgerStep(5e3, 1, -1, 10, "a"))) == story.why(entry)
     sought = story.line(entry._replace(start_offset=10, end_offset=15))
     assert ELECTED not in sought and sought.endswith("the consumer changed its position")

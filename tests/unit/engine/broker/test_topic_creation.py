@@ -117,7 +117,7 @@ def test_a_failure_is_reported_once_with_its_cause(caplog: pytest.LogCaptureFixt
         (OFFSETS_TOPIC, "offsets.topic.replication.factor is 2, but the cluster has only 1 broker"),
     ]
     assert [record.getMessage() for record in caplog.records if record.levelno == logging.WARNING] == [
-        f"[TopicCreationFailed node=1] topic {topic}, requested by a client, cannot be created: INVALID_REPLICATION_FACTOR; {cause}"
+        f"[TopicCreationFailed node=1] topic {topic} was requested by a client but cannot be created: INVALID_REPLICATION_FACTOR; {cause}"
         for topic, cause in broker.told
     ]
 

@@ -385,7 +385,7 @@ def test_offsets_of_an_empty_group_expire_after_it_became_empty() -> None:
     lab.clock.advance(1_700_000)
     assert lab.committed("g") == {}
     assert lab.state("g") == "Dead"
-    assert lab.sink.states()[-1] == ("Dead", "its offsets expired")
+    assert lab.sink.states()[-1] == ("Dead", "the group's offsets expired")
 
 
 def test_offsets_of_subscribed_topics_do_not_expire() -> None:

@@ -48,7 +48,7 @@ def test_causes_of_state_changes_name_the_member() -> None:
     assert lab.beat("g", generation, first) is Errors.REBALANCE_IN_PROGRESS
     again = lab.join(member=first)
     assert again.generation_id == generation + 1
-    assert lab.sink.states()[-1] == ("CompletingRebalance", "every member joined")
+    assert lab.sink.states()[-1] == ("CompletingRebalance", "all members joined")
     lab.leave("g", (first, None))
     assert lab.sink.states()[-2:] == [("PreparingRebalance", f"member {first} left (bye)"), ("Empty", "no members remain")]
 

@@ -64,7 +64,7 @@ def test_a_group_that_never_committed_has_no_offsets_to_expire() -> None:
     (member,), _ = lab.stable_group(count=1)
     lab.leave("g", (member, None))
     lab.clock.advance(2_000)
-    assert lab.sink.states()[-1] == ("Dead", "it has neither members nor committed offsets")
+    assert lab.sink.states()[-1] == ("Dead", "the group has no members and no committed offsets")
 
 
 def test_a_reset_names_the_client_that_made_it() -> None:

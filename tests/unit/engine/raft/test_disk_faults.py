@@ -200,7 +200,9 @@ def test_a_member_stops_when_it_cannot_write_a_snapshot(disks: Disks, free_bytes
     world.start(follower.node_id)
     run(world, 5_000)
     file = disks.directory(follower.node_id) / snapshot_id.file_name
-    assert world.disk_failures == {follower.node_id: f"{file} cannot replace the metadata log: No space left on device"}
+    assert world.disk_failures == {
+        follower.node_id: f"the metadata log could not be replaced with the snapshot {file}: No space left on device"
+    }
     assert follower.node_id not in world.nodes and leader.is_leader
     # With free space again, it fetches the whole snapshot.
     disks.storages[follower.node_id].set_faults([])

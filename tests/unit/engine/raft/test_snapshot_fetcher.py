@@ -218,5 +218,7 @@ def test_a_disk_failure_during_the_verification_is_fatal(fixture: Fixture) -> No
     fixture.storage.set_faults([DiskFault(DiskFaultKind.READ_ONLY, str(fixture.directory))])
     with pytest.raises(ApiError, match="KAFKA_STORAGE_ERROR"):
         fixture.turns.take()
-    assert fixture.member.failures == [f"{fixture.snapshots.path(SNAPSHOT_ID)} cannot replace the metadata log: Read-only file system"]
+    assert fixture.member.failures == [
+        f"the metadata log could not be replaced with the snapshot {fixture.snapshots.path(SNAPSHOT_ID)}: Read-only file system"
+    ]
     assert fixture.fetched == [] and fixture.log.log_end_offset == 0

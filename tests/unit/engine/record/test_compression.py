@@ -65,7 +65,7 @@ def test_lz4_frames_have_independent_blocks() -> None:
     # Java's reader rejects any other header. The third header byte is the checksum of the preceding two.
     for level in (None, 3, 9):
         assert compress(Codec.LZ4, b"data" * 100, level=level)[:7] == bytes.fromhex("04224d18604082")
-    with pytest.raises(ApiError, match="depend on each other") as error:
+    with pytest.raises(ApiError, match="dependent blocks are not supported") as error:
         decompress(Codec.LZ4, bytes(cramjam.lz4.compress(b"linked blocks " * 10_000)))
     assert error.value.error == Errors.INVALID_RECORD
 

@@ -41,8 +41,8 @@ def test_a_signed_token_provides_user_and_expiry() -> None:
     [
         ({"exp": NOW_S - 31}, "expired at 2023-11-14 22:12:49 UTC"),
         ({"nbf": NOW_S + 31}, "not valid before"),
-        *(({"exp": value}, "needs the claim exp") for value in (None, "soon", 10**400, float("nan"))),
-        ({"iat": None}, "needs the claim iat"),
+        *(({"exp": value}, "has no valid exp claim") for value in (None, "soon", 10**400, float("nan"))),
+        ({"iat": None}, "has no valid iat claim"),
         ({"sub": None}, "has no user name"),
         ({"iss": "another"}, "the issuer another"),
         ({"aud": "kaf"}, "the audience kaf,"),

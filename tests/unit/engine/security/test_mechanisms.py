@@ -37,7 +37,7 @@ def test_scram_matches_the_rfc_test_vector() -> None:
     assert final.endswith(PROOF)
     assert server.step(final) == (SIGNATURE, Principal("User", "user"), None)
     assert client.step(SIGNATURE) is None
-    with pytest.raises(HandshakeError, match="cannot prove"):
+    with pytest.raises(HandshakeError, match="SCRAM signature is invalid"):
         client.step(SIGNATURE.replace(b"6rri", b"7rri"))
 
 

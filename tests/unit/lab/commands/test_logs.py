@@ -106,7 +106,7 @@ def test_a_broker_that_does_not_run_is_left_out_or_named(host: Host) -> None:
         host.roll_log("stock", node=101)
     host.pause(2)
     try:
-        with pytest.raises(HostError, match="stock-0 on broker 2: The broker is not running; it is paused"):
+        with pytest.raises(HostError, match="stock-0 on broker 2: The broker is not running \\(state: paused\\)"):
             host.read_records(2, "stock", 0, 0, 9)
         host.roll_log("stock")
         assert host.clean_log("stock") == 1

@@ -61,7 +61,7 @@ def test_servers_follow_the_first_port_and_a_busy_one_is_rejected_with_a_free_on
 
 @pytest.mark.parametrize(
     ("first", "second", "way_out"),
-    [(3, 0, "with --zookeeper 3, .*migrate_to_kraft"), (0, 3, "without --zookeeper"), (1, 3, "with --zookeeper 1")],
+    [(3, 0, "with --zookeeper 3, .*migrate_to_kraft"), (0, 3, "without --zookeeper"), (1, 3, "Use --zookeeper 1")],
 )
 def test_a_directory_keeps_its_mode_and_its_ensemble(tmp_path: Path, first: int, second: int, way_out: str) -> None:
     planned(tmp_path, ensemble=EnsembleOptions(first))

@@ -115,7 +115,7 @@ def test_brokers_may_be_added_and_left_out(tmp_path: Path) -> None:
 @pytest.mark.parametrize("changes", [{"controllers": 1}, {"combined": True}, {"controllers": 5}])
 def test_another_quorum_is_rejected(tmp_path: Path, changes: dict[str, object]) -> None:
     planned(tmp_path)
-    with pytest.raises(HostError, match=r"with controllers 101, 102, 103.*Start with 3 controllers \(not combined\)"):
+    with pytest.raises(HostError, match=r"has controllers 101, 102, 103.*Start with 3 controllers \(not combined\)"):
         planned(tmp_path, **changes)
 
 
@@ -149,11 +149,17 @@ def test_nodes_are_not_looked_for_in_other_log_directories(tmp_path: Path) -> No
     for folder, log_dirs in ((single_dir, 1), (three, 3), (three, 4)):
         planned(folder, log_dirs=log_dirs)
     remembered = (single_dir / "cluster.json").read_text()
-    with pytest.raises(HostError, match=r"1 log directory each, not 2\. Start with 1 log directory .*, or choose another data directory"):
+    with pytest.raises(
+        HostError,
+        match=r"1 log directory per node, but 2 were requested\. Set the number of log directories to 1, or choose another data directory",
+    ):
         planned(single_dir, log_dirs=2, brokers=4)
     assert (single_dir / "cluster.json").read_text() == remembered
     for fewer in (1, 2):
-        with pytest.raises(HostError, match=rf"3 log directories each, not {fewer}\. Start with 3 or more "):
+        with pytest.raises(
+            HostError,
+            match=rf"3 log directories per node, which cannot be reduced to {fewer}\. Set the number of log directories to 3 or more, ",
+        ):
             planned(three, log_dirs=fewer)
 
 
@@ -218,7 +224,7 @@ def test_controllers_keep_their_ports_whatever_settings_say_later(tmp_path: Path
 def test_a_directory_of_a_newer_version_is_rejected_with_a_suggested_fix(tmp_path: Path) -> None:
     (tmp_path / "cluster.json").write_text('{"version": 3}')
     with pytest.raises(
-        HostError, match=r"by a newer version of KafkaLab\. It uses format 3, .* Update KafkaLab or choose another directory"
+        HostError, match=r"by a newer version of KafkaLab\. Its data format is 3, .* Update KafkaLab or choose another directory"
     ):
         planned(tmp_path)
 

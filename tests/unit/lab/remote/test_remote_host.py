@@ -95,7 +95,7 @@ def test_remote_cluster_lifecycle(host: RemoteClusterHost, tmp_path: Path) -> No
     host.delete_topic("orders")
 
     host.pause(1)
-    with pytest.raises(HostError, match="cannot be paused: it is paused"):
+    with pytest.raises(HostError, match="cannot be paused because it is paused"):
         host.pause(1)
     host.resume(1)
     host.kill(1)

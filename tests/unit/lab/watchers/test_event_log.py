@@ -188,7 +188,10 @@ def test_a_cluster_logs_topics_and_groups_once(isolation: Isolation, protocol: s
     for words in (
         "[NodeStarted node=1] broker 1 started",
         "topic orders created: 2 partitions × 1 replica",
-        "topic wide, requested by a client, cannot be created: INVALID_REPLICATION_FACTOR; Unable to replicate the partition 7 time(s)",
+        (
+            "topic wide was requested by a client but cannot be created: INVALID_REPLICATION_FACTOR; Unable to replicate the "
+            "partition 7 time(s)"
+        ),
         "; Empty → ",
         "removed from group billing: ",
         "topic orders deleted",

@@ -291,5 +291,5 @@ def test_the_example_of_a_recursive_or_huge_schema_passes(document):
     "document", [doubling(60), record("Loop", again="Loop"), {"type": "fixed", "name": "F", "size": 2**30}], ids=range(3)
 )
 def test_an_invalid_or_unbounded_example_is_omitted(document):
-    with pytest.raises(FormatError, match="Could not generate"):
+    with pytest.raises(FormatError, match="too large to generate"):
         parsed(document).example("")

@@ -95,7 +95,7 @@ def test_runaway_validation_is_aborted_and_the_record_is_shown(schema, text):
     slow = opened(schema, {"other": D2020 | {"allOf": [{"items": {"$ref": "#"}}] * 3}})
     reading = slow.read(text.encode(), "", is_framed=False)
     assert reading.text == text and "not validated" in reading.problem
-    with pytest.raises(FormatError, match="takes too long"):
+    with pytest.raises(FormatError, match="this schema timed out"):
         slow.write(text, "", is_framed=False)
 
 
@@ -240,5 +240,5 @@ DOUBLING = {f"n{level}": all_required(**{side: {"$ref": f"#/definitions/n{level 
 )
 def test_an_invalid_or_unbounded_example_is_omitted(document, monkeypatch):
     monkeypatch.setattr(json_schema, "EXAMPLE_S", 0.2)
-    with pytest.raises(FormatError, match="Could not generate"):
+    with pytest.raises(FormatError, match="too large to generate"):
         opened(document).example("")

@@ -349,5 +349,5 @@ def test_the_example_passes(opened, source):
 
 @pytest.mark.parametrize("source", ["message M { required M again = 1; }", chain("required", 10, 10)], ids=["endless", "huge"])
 def test_an_oversized_example_is_reported(opened, source):
-    with pytest.raises(FormatError, match="Could not generate"):
+    with pytest.raises(FormatError, match="too large to generate"):
         opened(source).example()

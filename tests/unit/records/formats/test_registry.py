@@ -113,7 +113,7 @@ def test_too_many_references_are_rejected_as_such(registry, monkeypatch):
     monkeypatch.setattr("kafkalab.records.formats.registry.REFERENCES_MAX", 3)
     registry.add("part", '"int"')
     registry.add("whole", AVRO, references={f"name{number}": "part" for number in range(4)})
-    with pytest.raises(FormatError, match=r"has more than .* references"):
+    with pytest.raises(FormatError, match=r"The limits are .* references"):
         open_format(registry.choice("whole")).example()
 
 

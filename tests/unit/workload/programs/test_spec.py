@@ -24,9 +24,9 @@ def test_librdkafka_takes_every_choice_and_bound_that_the_checks_allow(kind: Kin
 @pytest.mark.parametrize(
     ("kind", "name", "typed", "said"),
     [
-        ("producer", "acks", "1", "Idempotence needs acks=all"),
-        ("producer", "retries", "0", "Idempotence needs"),
-        ("producer", "max.in.flight", "6", "Idempotence needs"),
+        ("producer", "acks", "1", "Idempotence requires acks=all"),
+        ("producer", "retries", "0", "Idempotence requires"),
+        ("producer", "max.in.flight", "6", "Idempotence requires"),
         ("producer", "linger.ms", "200000", "below delivery.timeout.ms"),
         ("producer", "linger.ms", "1,5", "whole number"),
         ("producer", "rate", "", "from 1 to 50,000"),

@@ -53,7 +53,7 @@ def test_a_killed_controller_is_replaced_when_its_session_expires(cluster: Candi
     assert cluster.steps(5 - winner) == [("vacant", 1), ("lost", 2)]
     assert states(cluster) == [(2, 1, (2, 3)), (2, 1, (2, 3)), (3, 0, (3,))]
     assert cluster.controller.first_pushes[0][1].partition("t", 0).leader == 2
-    assert [(event.broker_id, event.cause) for event in cluster.sink.of(BrokerFenced)] == [(1, "its ZooKeeper session has ended")]
+    assert [(event.broker_id, event.cause) for event in cluster.sink.of(BrokerFenced)] == [(1, "the broker's ZooKeeper session has ended")]
     assert cluster.sink.levels[BrokerKey(1)].fenced
     written_in = [json.loads(cluster.tree.data(paths.partition_state("t", n)))["controller_epoch"] for n in range(3)]
     assert written_in == [2, 2, 1]
