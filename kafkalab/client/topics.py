@@ -79,9 +79,16 @@ def creation_request(
     return {"topics": [topic], "timeout": client.broker_timeout_ms}
 
 
-def create_topic(client: KafkaClient, name: str, partitions: int, replication_factor: int, configs: Mapping[str, str]) -> None:
+def create_topic(
+    client: KafkaClient,
+    name: str,
+    partitions: int,
+    replication_factor: int,
+    configs: Mapping[str, str],
+    assignment: Sequence[Sequence[int]] = (),
+) -> None:
     """Create a topic. If the response is lost, the call still succeeds as long as the topic exists with the requested settings."""
-    body = creation_request(client, name, partitions, replication_factor, configs)
+    body = creation_request(client, name, partitions, replication_factor, configs, assignment)
 
     def is_as_wanted() -> bool:
         found = client.topic(name, fresh=True).partitions

@@ -296,14 +296,15 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             self._users_to_make = {}
         create_missing(self, self._topics_to_make)
         self._topics_to_make = ()
-        brokers = sum(1 for node in self._supervisor.facts() if BROKER in node.roles and node.state == RunState.RUNNING)
+        # Assign the replicas explicitly. The controller could otherwise choose a killed broker whose session has not expired yet.
+        brokers = [node.node_id for node in self._supervisor.facts() if BROKER in node.roles and node.state == RunState.RUNNING]
         # Override the cluster's topic defaults, which could otherwise cause the test record to be rejected.
         overrides = {"log.cleanup.policy": "delete", "min.insync.replicas": "1"}
         changed = set(self._settings).union(*(node.config for node in self._options.nodes))
         config = {key.removeprefix("log."): value for key, value in overrides.items() if key in changed}
         try:
             with self._admin.task(translatable("Creating topic {topic!r}").format(topic=READY_TOPIC), seconds_left(deadline)) as client:
-                create_topic(client, READY_TOPIC, 1, min(3, brokers), config)
+                create_topic(client, READY_TOPIC, -1, -1, config, [brokers[:3]])
         except RequestRejected as e:
             # The topic may already exist if an earlier run exited before deleting it.
             if e.error is not Errors.TOPIC_ALREADY_EXISTS:
