@@ -262,7 +262,7 @@ def entry_for(error: Errors) -> ErrorEntry:
 
 def reason_of(given: GivenError) -> str:
     """Return the error's cause with the placeholders filled in. Falls back to the broker's error message, which may be empty."""
-    numbers = {name: _number_words(value) for name, value in given.numbers}
+    numbers = {name: _format_number(value) for name, value in given.numbers}
     for reason in _entry_of(given).reasons:
         with suppress(KeyError):
             return reason.format(**numbers)
@@ -323,7 +323,7 @@ def _entry_of(given: GivenError) -> ErrorEntry:
     return CATALOG.get(given.error, _EMPTY)
 
 
-def _number_words(value: Number) -> str:
+def _format_number(value: Number) -> str:
     if isinstance(value, tuple):
         return "{" + ",".join(map(str, value)) + "}"
     return f"{value:,}" if isinstance(value, int) else value

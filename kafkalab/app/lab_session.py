@@ -31,7 +31,7 @@ class LabSession(Session):
         reader.attach(host.hub)
         super().__init__(app, switcher, settings, cluster, CommandGateway(host, node_name=cluster.node_name), reader)
         self.host = host
-        self.window.context.restrict(pages=lambda _page, _tab: "", actions=_why_no_action)
+        self.window.context.restrict(pages=lambda _page, _tab: "", actions=_unavailable_reason)
         host.on_ended = self._lab_ended.emit
         self._lab_ended.connect(self._show_error, Qt.ConnectionType.QueuedConnection)
         self.gateway.finished.connect(self._command_finished)
@@ -63,5 +63,5 @@ class LabSession(Session):
         commands.join(GOODBYE_TIMEOUT_S)
 
 
-def _why_no_action(name: str) -> str:
+def _unavailable_reason(name: str) -> str:
     return tr("Demo traffic is not available in this window.") if name.startswith("traffic.") else ""

@@ -65,7 +65,7 @@ class LessonWindow(QObject):
         self.window.setWindowTitle(window_title(f"{lesson.title} – KafkaLab"))
         self.window.log_file = replaced.log_file
         context = self.window.context
-        context.restrict(pages=lambda page, tab: "", actions=_why_not_in_lesson)
+        context.restrict(pages=lambda page, tab: "", actions=_unavailable_reason)
         self.guide = Guide(context, entry, is_mystery=lesson.is_mystery)
         self.guide.show_view(first_view(lesson))
         self.window.strip.newest.setHidden(self._hides_set_up)
@@ -144,5 +144,5 @@ class LessonWindow(QObject):
             self.guide.show_view(replace(self.guide.view or first_view(self._lesson), phase=Phase.BROKEN, problem=why))
 
 
-def _why_not_in_lesson(action: str) -> str:
+def _unavailable_reason(action: str) -> str:
     return tr("Demo traffic is not available in lessons.") if action.startswith("traffic.") else ""

@@ -45,7 +45,7 @@ class LessonHost(QObject):
         self._spare: ChildProcess | None = None
         self._endings: list[threading.Thread] = []
         self._is_closed = False
-        self._offer(home.context)
+        self._connect_signals(home.context)
         home.context.closing.connect(self._close)
 
     def start(self, entry: LessonEntry) -> bool:
@@ -56,7 +56,7 @@ class LessonHost(QObject):
         """
         if self._is_closed:
             return False
-        self._prepare()
+        self._preload_engine()
         try:
             lesson = entry.read()
         except LessonError as error:
@@ -83,7 +83,7 @@ class LessonHost(QObject):
         before, replaced = self.current, self._shown
         process, self._spare = self._spare, None
         opened = self.current = LessonWindow(entry, lesson, replaced, process)
-        self._offer(opened.window.context)
+        self._connect_signals(opened.window.context)
         opened.guide.leave_asked.connect(self.leave, _LATER)
         opened.window.closing.connect(self._quit, _LATER)
         opened.window.show()
@@ -114,12 +114,12 @@ class LessonHost(QObject):
         for ending in self._endings:
             ending.join()
 
-    def _offer(self, context: WindowContext) -> None:
+    def _connect_signals(self, context: WindowContext) -> None:
         course = lessons_of(context)
         course.start_asked.connect(self.start, _LATER)
-        course.start_likely.connect(self._prepare)
+        course.start_likely.connect(self._preload_engine)
 
-    def _prepare(self) -> None:
+    def _preload_engine(self) -> None:
         """Preload the engine. Loading it on demand would account for half of a lesson's startup time."""
         if self._spare is None and not self._is_closed:
             self._spare = start_host_process()

@@ -71,7 +71,7 @@ class DesktopApp(Session):
         self._start_again = self.window.registry.add(Action("cluster.start", tr("Start the cluster"), self.start_cluster, in_palette=False))
         self.window.data_folder = folder_of(options)
         host.on_ended = self._cluster_ended.emit
-        self._cluster_ended.connect(self._tell_end, Qt.ConnectionType.QueuedConnection)
+        self._cluster_ended.connect(self._report_exit, Qt.ConnectionType.QueuedConnection)
         gateway.finished.connect(self._command_finished)
 
     async def run(self) -> Switch | None:
@@ -145,7 +145,7 @@ class DesktopApp(Session):
             self.window.apply(self.cluster.nothing_started())
         self.window.tell(tr_message(str(failure)), error=True, action=offered)
 
-    def _tell_end(self, why: str) -> None:
+    def _report_exit(self, why: str) -> None:
         if self._closing is None and self.host.may_start:
             self._start_again.setText(tr("Start again"))
             self.window.tell(

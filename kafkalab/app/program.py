@@ -52,7 +52,7 @@ SIGNALS_CHECKED_MS: Final = 1_000
 
 
 @dataclass(eq=False)
-class _Program:
+class _Application:
     """The state that persists across cluster switches. Each cluster gets a new window, so no UI state leaks between clusters."""
 
     app: QApplication
@@ -248,7 +248,7 @@ def run(
     try:
         with loop, collecting_rarely():
             control = options.control if isinstance(options, ClusterOptions) else ControlOptions()
-            program = _Program(app, settings, library, log_file, on_shown, Recordings(app, settings), control)
+            program = _Application(app, settings, library, log_file, on_shown, Recordings(app, settings), control)
             return int(loop.run_until_complete(program.run(entry, process, lesson)))
     finally:
         asyncio.set_event_loop(None)

@@ -36,19 +36,19 @@ class _RecordedHost(ForwardedCommands):
     def __init__(self, recording: Recording) -> None:
         self.read_requests = recording.read_requests
 
-    def _refuse(self) -> NoReturn:
+    def _raise_not_running(self) -> NoReturn:
         raise HostError(translatable("The cluster is not running."))
 
     def start(self) -> None:
-        self._refuse()
+        self._raise_not_running()
 
     def wait_until_ready(self, timeout: float) -> None:
-        self._refuse()
+        self._raise_not_running()
 
     def execute(self, call: Call) -> object:
-        self._refuse()
+        self._raise_not_running()
 
-    bootstrap_servers = access = reach = property(_refuse)
+    bootstrap_servers = access = reach = property(_raise_not_running)
 
 
 class RecordingWindow(QObject):
@@ -87,9 +87,9 @@ class RecordingWindow(QObject):
         self._wanted_ms: float | None = at_ms or about.failure_ms or (scenario.steps[0].moment_ms if scenario else recording.end_ms)
         self.feed = RecordingFeed(recording, self.window.history, self)
         self.feed.changed.connect(self.window.apply)
-        self.feed.advanced.connect(self._follow_reading)
+        self.feed.advanced.connect(self._on_load_progress)
         self._has_begun = False
-        self.window.context.moment_changed.connect(self._leave_to_user)
+        self.window.context.moment_changed.connect(self._cancel_pending_seek)
         if recording.warning:
             self.window.tell(tr_message(recording.warning), error=True)
         self._appear = QTimer(self, singleShot=True)
@@ -97,7 +97,7 @@ class RecordingWindow(QObject):
         self._appear.start(HIDDEN_MAX_MS)
         self.feed.read_some()
 
-    def _follow_reading(self) -> None:
+    def _on_load_progress(self) -> None:
         context, history, recording = self.window.context, self.window.history, self._recording
         context.recording_words = self._name
         if self.feed.is_reading:
@@ -126,7 +126,7 @@ class RecordingWindow(QObject):
         self.window.past_bar.refresh()
         self.window.strip.refresh()
 
-    def _leave_to_user(self) -> None:
+    def _cancel_pending_seek(self) -> None:
         if self._has_begun:
             self._wanted_ms = None
 

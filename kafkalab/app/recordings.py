@@ -41,7 +41,7 @@ class Recordings(QObject):
         self._settings = settings
         self._contexts: list[WindowContext] = []
         if isinstance(app, Application):
-            app.file_asked.connect(self._open_for_system)
+            app.file_asked.connect(self._on_file_open_event)
 
     def offer(self, context: WindowContext) -> None:
         """Let the user open recording files from the given window."""
@@ -94,7 +94,7 @@ class Recordings(QObject):
         if not self.windows:
             self.all_closed.emit()
 
-    def _open_for_system(self, path: Path) -> None:
+    def _on_file_open_event(self, path: Path) -> None:
         if self._contexts:
             self.open(self._contexts[-1], path)
 

@@ -64,7 +64,7 @@ class Session(QObject):
         keep_programs(self.window.context, switcher.current.key)
         self.pump.changed.connect(self.window.apply)
         self.window.programs_in_use = self.programs_in_use
-        self.window.closing.connect(self._begin_closing)
+        self.window.closing.connect(self._start_closing)
         self.window.quit_now.connect(self._quit_now)
         switcher.switch_asked.connect(self._ask_to_switch)
         self._switch: Switch | None = None
@@ -76,11 +76,11 @@ class Session(QObject):
 
         If the user is switching to another cluster, return that cluster and leave the window open. Otherwise return None.
         """
-        self._app.aboutToQuit.connect(self._end_with_session)
+        self._app.aboutToQuit.connect(self._stop_on_logoff)
         self.pump.start()
         QTimer.singleShot(FIRST_PAINT_MS, self, self._begin)
         await self._done.wait()
-        self._app.aboutToQuit.disconnect(self._end_with_session)
+        self._app.aboutToQuit.disconnect(self._stop_on_logoff)
         self.pump.stop()
         if self._switch is None:
             self.window.finish_closing()
@@ -147,7 +147,7 @@ class Session(QObject):
 
     # --- closing ---------------------------------------------------------------------------------------------
 
-    def _begin_closing(self) -> None:
+    def _start_closing(self) -> None:
         if self._closing is None:
             self._closing = asyncio.get_running_loop().create_task(self._close(), name="kafkalab-close")
 
@@ -185,7 +185,7 @@ class Session(QObject):
         if self._switch is not None:
             self._switch = outcome
 
-    def _end_with_session(self) -> None:
+    def _stop_on_logoff(self) -> None:
         """Stop the cluster synchronously on logoff or system shutdown, because Windows terminates the process when this returns."""
         self._switch = None
         if not self._done.is_set():

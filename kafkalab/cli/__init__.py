@@ -336,7 +336,7 @@ commands.command(name="copy")(copy_command)
 add_tools(commands)
 
 
-def _only(names: list[str]) -> typer.Typer:
+def _single_command_app(names: list[str]) -> typer.Typer:
     """Build the CLI with only the named command, because Typer takes 25 ms to set up all commands. If the name is unknown, include all
     commands.
     """
@@ -351,4 +351,4 @@ def main() -> None:
     if isinstance(sys.stdout, io.TextIOWrapper):
         # Replace unencodable characters, because Windows code pages do not include some characters, such as the ellipsis.
         sys.stdout.reconfigure(errors="replace")
-    _only(sys.argv[1:2])(prog_name="kafkalab")
+    _single_command_app(sys.argv[1:2])(prog_name="kafkalab")

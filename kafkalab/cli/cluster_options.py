@@ -43,7 +43,7 @@ _CONFIG_OPTIONS: Final = (
 """The options that do not map directly to ``ClusterOptions`` fields."""
 
 
-def _declared(
+def _cluster_option_signature(
     brokers: Annotated[int | None, typer.Option(help="Number of brokers (default: 3, or 1 for exec).")] = None,
     controllers: Annotated[int | None, typer.Option(help="Number of KRaft controllers (default for app and serve: 3).")] = None,
     combined: Annotated[bool, typer.Option("--combined", help="Run each node as both broker and controller.")] = False,
@@ -157,8 +157,8 @@ def _declared(
     """Declare the cluster options as parameters. Only this function's signature is used."""
 
 
-_PARAMETERS = inspect.signature(_declared).parameters
-_HINTS = get_type_hints(_declared, include_extras=True)
+_PARAMETERS = inspect.signature(_cluster_option_signature).parameters
+_HINTS = get_type_hints(_cluster_option_signature, include_extras=True)
 
 Given = Mapping[str, Any]
 """The option values, keyed by option name. Omitted options have their default values."""
@@ -198,7 +198,7 @@ def read_options(command: str, given: Given, environment: Mapping[str, str] = Ma
     from kafkalab.lab.plan.settings import node_settings
 
     try:
-        said = _said_by(environment)
+        said = _options_from_environment(environment)
         said |= {name: value for name, value in given.items() if value is not None and name not in _CONFIG_OPTIONS}
         said["control"] = _control_options(command, given)
         if said.keys() & {"schema_registry_port", "schema_registry_host"} and not said.setdefault("schema_registry", True):
@@ -266,7 +266,7 @@ def _control_options(command: str, given: Given) -> ControlOptions | None:
     return None
 
 
-def _said_by(environment: Mapping[str, str]) -> dict[str, Any]:
+def _options_from_environment(environment: Mapping[str, str]) -> dict[str, Any]:
     said: dict[str, Any] = {}
     for name, kind in _IN_ENVIRONMENT.items():
         text = environment.get(f"KAFKALAB_{name.upper()}")

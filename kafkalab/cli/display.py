@@ -18,7 +18,7 @@ def no_display(environment: Mapping[str, str]) -> str | None:
     display = environment.get("DISPLAY")
     if not display:
         return f"There is no display: DISPLAY is not set. {WAY_OUT}"
-    return None if _answers(display) else f"The display {display} is not responding. {WAY_OUT}"
+    return None if _is_reachable(display) else f"The display {display} is not responding. {WAY_OUT}"
 
 
 def no_qt(error: ImportError) -> str | None:
@@ -29,7 +29,7 @@ def no_qt(error: ImportError) -> str | None:
     return f"Qt cannot be loaded: {error}. Install the system package for that library, or run a headless cluster: kafkalab serve"
 
 
-def _answers(display: str) -> bool:
+def _is_reachable(display: str) -> bool:
     try:
         xcb = ctypes.CDLL("libxcb.so.1")
     except OSError:

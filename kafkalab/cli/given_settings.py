@@ -35,7 +35,7 @@ def with_settings(
         config = read_settings(pairs, config_file)
     topics = parse_topics(topic_texts, on_zookeeper=bool(options.zookeeper))
     if config_file is not None and options.data_dir is None:
-        _warn_of_unused_folder(config_file)
+        _warn_unused_log_dirs(config_file)
     is_of_container = False
     if env_files:
         from kafkalab.lab.containers.variables import read_container
@@ -55,7 +55,7 @@ def with_settings(
     return replace(options, config=config, topics=tuple(topics))
 
 
-def _warn_of_unused_folder(config_file: Path) -> None:
+def _warn_unused_log_dirs(config_file: Path) -> None:
     """Warn if the config file points to formatted log directories, because their data will not be used.
 
     This command always creates its own cluster, even if Kafka is already running.

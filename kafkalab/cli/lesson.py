@@ -43,18 +43,18 @@ def lesson(
     from kafkalab.lessons.errors import LessonError
 
     if not (len(language) == 2 and language.isascii() and language.isalpha() and language.islower()):
-        _refuse(f"--language takes a code such as en or ko, not {language!r}.")
+        _exit_with_errors(f"--language takes a code such as en or ko, not {language!r}.")
     if not check and (jobs > 1 or runs > 1 or verbose):
-        _refuse("--jobs, --runs and --verbose need --check.")
+        _exit_with_errors("--jobs, --runs and --verbose need --check.")
     if not check and len(names or ()) > 1:
-        _refuse("Specify one lesson. Multiple lessons require --check.")
+        _exit_with_errors("Specify one lesson. Multiple lessons require --check.")
     entries = [entry for name in names or [ALL] for entry in _find(name, language)]
     try:
         if check:
             from kafkalab.cli.lesson_check import check_lessons, first_errors
 
             if mistakes := first_errors(entries):
-                _refuse(*mistakes)
+                _exit_with_errors(*mistakes)
             is_done = check_lessons(entries, jobs=jobs, runs=runs, is_verbose=verbose, download=download, say=typer.echo)
         elif not names or _is_collection(names[0], entries[0]):
             _list(entries)
@@ -64,16 +64,16 @@ def lesson(
             from kafkalab.cli.lesson_terminal import learn
 
             if lack := missing_java_requirement(entries[0].read(), download=download):
-                _refuse(lack)
+                _exit_with_errors(lack)
             is_done = learn(entries[0], sys.stdin or (), typer.echo)
     except LessonError as e:
-        _refuse(str(e))
+        _exit_with_errors(str(e))
     except KeyboardInterrupt:
         raise typer.Exit(EXIT_INTERRUPTED) from None
     raise typer.Exit(0 if is_done else EXIT_FAILED)
 
 
-def _refuse(*reasons: str) -> NoReturn:
+def _exit_with_errors(*reasons: str) -> NoReturn:
     for reason in reasons:
         typer.echo(f"kafkalab lesson: {one_line(reason)}", err=True)
     raise typer.Exit(EXIT_USAGE)
@@ -85,11 +85,11 @@ def _find(name: str, language: str) -> list[LessonEntry]:
     if named := [entry for entry in course(language) if name in (ALL, entry.id, entry.part)]:
         return named
     if os.path.isdir(name):
-        return lessons_in(Path(name), language) or _refuse(f"The directory {name} contains no lessons (.md files).")
+        return lessons_in(Path(name), language) or _exit_with_errors(f"The directory {name} contains no lessons (.md files).")
     try:
         return [find_lesson(name, language)]
     except ValueError as e:
-        _refuse(f"There is no such lesson or file. {e}")
+        _exit_with_errors(f"There is no such lesson or file. {e}")
 
 
 def _is_collection(name: str, first: LessonEntry) -> bool:

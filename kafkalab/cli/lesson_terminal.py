@@ -64,7 +64,7 @@ class LessonPrinter:
         if step.wait and step.wait_ends_ms is not None and step.wait_ends_ms != before.wait_ends_ms:
             self.text(step.wait, f"Waiting about {max(1, round(step.wait_ends_ms / 1000 - time.time()))} s: ")
         if before.chosen is None and step.chosen is not None and step.can_do and not step.button:
-            self._offer(step)
+            self._print_commands(step)
         if view.surprise and view.surprise != last.surprise:
             self.text(view.surprise, "Unexpected: ")
         if view.problem and view.problem != last.problem:
@@ -85,13 +85,13 @@ class LessonPrinter:
         if step.choices:
             self.text(f"Type the number of your answer ({step.button})." if step.button else "Type the number of your answer.")
         elif step.can_do:
-            self._offer(step)
+            self._print_commands(step)
         if step.can_test:
             self.text(step.button, "Press Enter when you are ready: ")
         elif step.can_go_on:
             self._say("Press Enter to continue.")
 
-    def _offer(self, step: StepView) -> None:
+    def _print_commands(self, step: StepView) -> None:
         # Do not print the CLI commands for a step that the learner has to solve, because they would reveal the solution.
         if not step.is_task:
             self.code(step.tools)
@@ -131,7 +131,7 @@ def learn(entry: LessonEntry, lines: Iterable[str], say: Say) -> bool:
                 with suppress(queue.Empty):
                     if (line := typed.get(timeout=LOOK_INTERVAL_S)) == QUIT:
                         return False
-                    _obey(line, play, printer, shown_hints)
+                    _handle_input(line, play, printer, shown_hints)
     except HostError as e:
         printer.text(str(e), "The lesson cannot continue: ")
         return False
@@ -143,18 +143,18 @@ def learn(entry: LessonEntry, lines: Iterable[str], say: Say) -> bool:
 def _read_lines(lines: Iterable[str], typed: queue.SimpleQueue[str]) -> None:
     with suppress(OSError, ValueError):
         for line in lines:
-            typed.put(_meant(line.strip()))
+            typed.put(_clean_input(line.strip()))
     typed.put(QUIT)
 
 
-def _meant(line: str) -> str:
+def _clean_input(line: str) -> str:
     """Clean up the learner's input by stripping characters that may have been copied along with a command or a choice number."""
     if line.lower() in _WORDS:
         return line.lower()
     return number if (number := line.rstrip(").")).isdigit() else line.removeprefix(ORDER_COMMENT)
 
 
-def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[tuple[int, int]]) -> None:
+def _handle_input(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[tuple[int, int]]) -> None:
     view, step = play.view, play.view.step
     if view.phase is Phase.ASKING and line in map(str, range(1, len(step.choices) + 1)):
         play.answer(int(line) - 1)
@@ -175,7 +175,7 @@ def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[
     elif line == "help":
         printer.text(HELP)
     elif line in ("", "do") or line.isdigit():
-        printer.text(_what_is_next(view))
+        printer.text(_next_prompt(view))
     else:
         try:
             if line.split()[0] == "show":
@@ -188,7 +188,7 @@ def _obey(line: str, play: LessonPlay, printer: LessonPrinter, shown_hints: set[
             printer.text(f"{unknown_word(line, near) if near else e} {HELP}")
 
 
-def _what_is_next(view: LessonView) -> str:
+def _next_prompt(view: LessonView) -> str:
     if view.phase is Phase.ASKING:
         return f"Type a number from 1 to {len(view.step.choices)}."
     if view.step.can_test:

@@ -27,12 +27,12 @@ def obey(cluster: LocalCluster, lines: Iterable[str], answer: Callable[[str], No
         try:
             result = _carry_out(cluster, line.strip())
         except (ValueError, HostError) as e:
-            answer(f"ERROR {text}: {_released_wording(str(e))}")
+            answer(f"ERROR {text}: {_legacy_wording(str(e))}")
         else:
             answer(f"OK {text}: {result}" if result else f"OK {text}")
 
 
-def _released_wording(message: str) -> str:
+def _legacy_wording(message: str) -> str:
     """Format an error message and any nested messages using the wording of an earlier KafkaLab release. Existing scripts may depend on that
     wording.
     """
@@ -41,7 +41,7 @@ def _released_wording(message: str) -> str:
     template = RELEASED_TEMPLATES.get(message.template, message.template)
     if message.values is None:
         return template
-    values = {name: _released_wording(value) if isinstance(value, str) else value for name, value in message.values.items()}
+    values = {name: _legacy_wording(value) if isinstance(value, str) else value for name, value in message.values.items()}
     return template.format(**values)
 
 

@@ -99,11 +99,11 @@ def run_import(
         with _as_file(options.path) as path, stopped_by_signals() as cancel, _client(place, cancel) as client:
             limits = Limits(codecs=(codec,)) if place is None or client is None else Limits.of_topic(client, place.topic, codec)
             file = RecordFile(replace(options, path=path))
-            file.check(lambda count: _raise_if(cancel), limits)
+            file.check(lambda count: _raise_if_cancelled(cancel), limits)
             survey = file.survey
             _tell(" ".join(survey.description()), *survey.notes)
             if doubts := [(matter, text) for matter, text in survey.doubts if matter not in accepted]:
-                _tell(_outcome(None), *(f"kafkalab import: {text} {_confirmation(matter, survey)}" for matter, text in doubts))
+                _tell(_outcome(None), *(f"kafkalab import: {text} {_confirmation_hint(matter, survey)}" for matter, text in doubts))
                 return EXIT_FAILED
             with closing(file.records()) as records:
                 if is_dry or client is None:
@@ -159,7 +159,7 @@ def _topic_suggestion(error: Exception, place: TopicAddress | None) -> str:
     return ""
 
 
-def _confirmation(matter: Matter, survey: Survey) -> str:
+def _confirmation_hint(matter: Matter, survey: Survey) -> str:
     """Tell the user which flag confirms an auto-detected import setting, and which flags override that setting."""
     confirming = {
         Matter.LAYOUT: f"--layout {survey.layout}",
@@ -193,7 +193,7 @@ def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
     count = 0
     try:
         for row in rows:
-            _raise_if(cancel)
+            _raise_if_cancelled(cancel)
             sys.stdout.buffer.write(write_json(row).encode(errors="backslashreplace") + b"\n")
             count += 1
         sys.stdout.buffer.flush()
@@ -205,11 +205,11 @@ def _print(rows: Iterable[Row], cancel: threading.Event) -> int:
         with suppress(OSError):
             sys.stdout.close()
         raise ValueError(f"Cannot write to stdout: {error.strerror}.") from None
-    _raise_if(cancel)
+    _raise_if_cancelled(cancel)
     return count
 
 
-def _raise_if(cancel: threading.Event) -> None:
+def _raise_if_cancelled(cancel: threading.Event) -> None:
     if cancel.is_set():
         raise Cancelled(CANCELLED)
 

@@ -40,7 +40,9 @@ def run(scenario_id: str | None, *, live: bool, seed: int, keep: bool, say: Say,
         say(f"Unknown scenario {scenario_id!r}. Use one of {', '.join(scenario.id for scenario in SCENARIOS)}, or all.")
         return EXIT_USAGE
     say(f"{found.id}: {found.title} ({found.source})")
-    verdict = _play(found, live=live, seed=seed, keep=keep, record=record, tell=lambda step: say(f"{step.at_s:9.3f} s  {step.text}"))
+    verdict = _run_scenario(
+        found, live=live, seed=seed, keep=keep, record=record, tell=lambda step: say(f"{step.at_s:9.3f} s  {step.text}")
+    )
     if verdict.is_held:
         say(f"held: {found.outcome}")
     else:
@@ -57,7 +59,7 @@ def _run_all(scenarios: Sequence[Scenario], *, live: bool, seed: int, record: Pa
         check_record_file("scenario", record and path_of_part(record, scenario.id))
     violated = 0
     for scenario in scenarios:
-        verdict = _play(scenario, live=live, seed=seed, keep=False, record=record and path_of_part(record, scenario.id), tell=None)
+        verdict = _run_scenario(scenario, live=live, seed=seed, keep=False, record=record and path_of_part(record, scenario.id), tell=None)
         violated += not verdict.is_held
         outcome = "held" if verdict.is_held else f"violated: {verdict.violation}"
         say(f"{scenario.id:4} {verdict.stage_s:6.1f} s cluster time, {verdict.wall_s:5.1f} s real time  {outcome}")
@@ -66,7 +68,9 @@ def _run_all(scenarios: Sequence[Scenario], *, live: bool, seed: int, record: Pa
     return EXIT_VIOLATED if violated else EXIT_OK
 
 
-def _play(scenario: Scenario, *, live: bool, seed: int, keep: bool, record: Path | None, tell: Callable[[Step], None] | None) -> Verdict:
+def _run_scenario(
+    scenario: Scenario, *, live: bool, seed: int, keep: bool, record: Path | None, tell: Callable[[Step], None] | None
+) -> Verdict:
     # Silence the node logs, which would only repeat what the scenario steps already show.
     logger = logging.getLogger("kafkalab.engine")
     level = logger.level

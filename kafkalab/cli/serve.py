@@ -60,7 +60,7 @@ def run(
     host = ClusterHost(options, has_own_process=True)
     if captures or traces or requests_file is not None or options.record is not None:
         host.capture()
-    if requests_file is not None and (complaint := _why_unwritable(requests_file, overwrite=overwrite)):
+    if requests_file is not None and (complaint := _unwritable_reason(requests_file, overwrite=overwrite)):
         _say(f"kafkalab serve: --save-requests: {complaint}")
         return EXIT_INVALID
     collect_rarely()
@@ -104,7 +104,7 @@ def _traced(host: ClusterHost, traces: bool) -> AbstractContextManager[None]:
     return tracing(host, _print)
 
 
-def _why_unwritable(path: Path, *, overwrite: bool) -> str:
+def _unwritable_reason(path: Path, *, overwrite: bool) -> str:
     """Explain why captured requests cannot be saved to a path, or return an empty string if they can.
 
     The path is checked at startup. If the problem were found only on exit, the requests of the whole run would be lost.
@@ -147,7 +147,7 @@ def _serve(
             _print(f"CONNECT {worker.name} {worker.url} pid={worker.pid}")
         if host.schema_registry_url:
             _print(f"SCHEMA_REGISTRY {host.schema_registry_url}")
-        _tell_security(host)
+        _print_security_info(host)
         on_ready(host)
         _print(f"READY bootstrap={bootstrap} seconds={ready_at - started_at:.2f}")
         if orders:
@@ -163,7 +163,7 @@ def _serve(
         ends.put("an internal error occurred. See the log above for details.")
 
 
-def _tell_security(host: ClusterHost) -> None:
+def _print_security_info(host: ClusterHost) -> None:
     access = host.access
     if access.login is None:
         if access.security.tls is not None:

@@ -179,9 +179,9 @@ def simulate(options: SimulateOptions, say: Say) -> int:
     for outcomes in _run_all(options):
         totals.add(outcomes)
         if not outcomes.is_right:
-            _tell_wrong(outcomes, options, say, is_first=totals.wrong == 1)
+            _report_failure(outcomes, options, say, is_first=totals.wrong == 1)
         elif options.seeds == 1:
-            say(_story(outcomes))
+            say(_format_timeline(outcomes))
             if options.trace is not None:
                 write_timeline(options.trace, outcomes, options.settings)
         if options.record is not None and options.seeds > 1 and not outcomes.is_right and totals.wrong == 1:
@@ -288,7 +288,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
             yield seed, options.settings
 
     context = multiprocessing.get_context("spawn")
-    with context.Pool(jobs, initializer=_begin_process) as pool:
+    with context.Pool(jobs, initializer=_init_worker) as pool:
         if options.seconds_max:
             # Submit the seeds gradually. imap_unordered would consume all seeds immediately and bypass the time limit.
             todo = asked()
@@ -302,7 +302,7 @@ def _run_all(options: SimulateOptions) -> Iterator[RunOutcomes]:
             yield from pool.imap_unordered(_run_one, asked())
 
 
-def _begin_process() -> None:
+def _init_worker() -> None:
     # Imported modules are never freed, so the garbage collector does not need to scan them after each run.
     collect_rarely()
     logging.getLogger("kafkalab.engine").setLevel(logging.CRITICAL + 1)
@@ -329,9 +329,9 @@ def _run_one(task: tuple[int, RunSettings], record: Path | None = None) -> RunOu
     return outcomes
 
 
-def _tell_wrong(outcomes: RunOutcomes, options: SimulateOptions, say: Say, *, is_first: bool) -> None:
+def _report_failure(outcomes: RunOutcomes, options: SimulateOptions, say: Say, *, is_first: bool) -> None:
     say(f"seed {outcomes.seed} failed: {outcomes.detail[:DETAIL_LENGTH_MAX]}")
-    say(f"  to reproduce: kafkalab simulate --seed {outcomes.seed} {_options(options.settings)}".rstrip())
+    say(f"  to reproduce: kafkalab simulate --seed {outcomes.seed} {_format_options(options.settings)}".rstrip())
     if not is_first or not options.shrinks:
         if options.trace is not None and is_first:
             write_timeline(options.trace, outcomes, options.settings)
@@ -345,12 +345,12 @@ def _tell_wrong(outcomes: RunOutcomes, options: SimulateOptions, say: Say, *, is
         say(f"  its timeline is in {options.trace}: kafkalab simulate --show {options.trace}")
 
 
-def _story(outcomes: RunOutcomes) -> str:
+def _format_timeline(outcomes: RunOutcomes) -> str:
     notes = [f"{at_ms:12.3f} {what}" for at_ms, what in outcomes.notes]
     return "\n".join([*notes, f"seed {outcomes.seed}: passed; {outcomes.sent} records sent, {outcomes.read} read"])
 
 
-def _options(settings: RunSettings) -> str:
+def _format_options(settings: RunSettings) -> str:
     standard = RunSettings()
     said = [f"--minutes {settings.minutes:g}"]
     for name in ("brokers", "controllers", "partitions", "zookeeper", "migration"):

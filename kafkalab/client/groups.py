@@ -57,7 +57,7 @@ def fetch_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, Offse
 
 def committed_offsets(client: KafkaClient, group: str) -> dict[TopicPartition, Committed]:
     """Return all of a group's committed offsets. The result is empty if the group does not exist."""
-    with _explained(group):
+    with _translate_group_errors(group):
         fetched = fetch_offsets(client, group)
     return {partition: Committed(entry.committed_offset, entry.metadata or "") for partition, entry in fetched.items()}
 
@@ -87,7 +87,7 @@ def set_offsets(client: KafkaClient, group: str, offsets: Mapping[TopicPartition
     """Commit offsets for a consumer group that has no active members. A value of None deletes the partition's offset."""
     # Check that all partitions exist first. The coordinator would reject only the unknown partitions and commit the rest.
     client.retry(lambda: [client.partition(partition) for partition in offsets])
-    with _explained(group):
+    with _translate_group_errors(group):
         commit_offsets(client, group, {partition: committed for partition, committed in offsets.items() if committed is not None})
         if deleted := [partition for partition, committed in offsets.items() if committed is None]:
             client.retry(lambda: [checked(result) for result in delete_offsets(client, group, deleted).values()])
@@ -108,13 +108,13 @@ def set_positions(client: KafkaClient, group: str, offsets: Mapping[TopicPartiti
         return
     client.retry(lambda: [client.partition(partition) for partition in offsets])
     starts = {partition: NO_START_OFFSET if committed is None else committed.offset for partition, committed in offsets.items()}
-    with _explained(group):
+    with _translate_group_errors(group):
         alter_start_offsets(client, group, starts)
 
 
 def members_of(client: KafkaClient, group: str) -> list[MemberNames]:
     """The members of a group."""
-    with _explained(group):
+    with _translate_group_errors(group):
         return [MemberNames(member.member_id, member.instance_id, member.client_id) for member in describe_group(client, group).members]
 
 
@@ -137,7 +137,7 @@ def remove_members(client: KafkaClient, group: str, name: str | None) -> list[st
         # Ignore unknown member errors, which mean that the member has already left or was removed by an earlier attempt.
         return [result for result in parts if result.error_code != Errors.UNKNOWN_MEMBER_ID]
 
-    with _explained(group):
+    with _translate_group_errors(group):
         for body in bodies:
             ask_coordinator(client, group, ApiKey.LEAVE_GROUP, body, results)
     return [member.member_id for member in members]
@@ -145,7 +145,7 @@ def remove_members(client: KafkaClient, group: str, name: str | None) -> list[st
 
 def delete_group(client: KafkaClient, group: str) -> None:
     """Delete an empty group and its committed offsets."""
-    with _explained(group):
+    with _translate_group_errors(group):
         request_deletion(client, group)
 
 
@@ -159,7 +159,7 @@ def _partitions(response: OffsetFetchResponse | OffsetCommitResponse) -> list[Ha
 
 
 @contextmanager
-def _explained(group: str) -> Iterator[None]:
+def _translate_group_errors(group: str) -> Iterator[None]:
     try:
         yield
     except BrokerError as e:

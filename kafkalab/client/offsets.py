@@ -45,7 +45,7 @@ def list_offsets(
     :param partial: if True, make a single attempt and omit failed partitions instead of retrying until all partitions succeed.
     """
     found: dict[TopicPartition, ListedOffset] = {}
-    ask = _asking_for(client, timestamps, read_committed)
+    ask = _list_offsets_sender(client, timestamps, read_committed)
 
     def attempt() -> dict[TopicPartition, ListedOffset]:
         failure: ClientError | None = None
@@ -71,10 +71,10 @@ def list_offsets(
 
 def list_each_offset(client: KafkaClient, timestamps: Mapping[TopicPartition, int], final: Collection[Errors] = ()) -> Outcomes:
     """Like :func:`list_offsets`, but each partition succeeds or fails independently."""
-    return ask_leaders(client, timestamps, _asking_for(client, timestamps, read_committed=False), final)
+    return ask_leaders(client, timestamps, _list_offsets_sender(client, timestamps, read_committed=False), final)
 
 
-def _asking_for(client: KafkaClient, timestamps: Mapping[TopicPartition, int], read_committed: bool) -> Ask:
+def _list_offsets_sender(client: KafkaClient, timestamps: Mapping[TopicPartition, int], read_committed: bool) -> Ask:
     options: ListOffsetsRequest.Body = {"replica_id": -1, "isolation_level": int(read_committed), "timeout": client.broker_timeout_ms}
 
     def ask(leader: int, led: Iterable[TopicPartition]) -> Sequence[ListOffsetsResponse.Topic]:

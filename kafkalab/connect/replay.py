@@ -102,7 +102,7 @@ class ConnectReplay:
 
     def replay(self, store: Store, record: ListedRecord) -> None:
         """Apply the next record from one of Connect's internal topics."""
-        apply = {Store.CONFIGS: self._config, Store.STATUSES: self._status, Store.OFFSETS: self._offset}[store]
+        apply = {Store.CONFIGS: self._config, Store.STATUSES: self._apply_status, Store.OFFSETS: self._apply_offset}[store]
         place = ConnectChange(record.timestamp_ms, record.topic, record.partition, record.offset, "", "")
         with suppress(*_MALFORMED):
             if kept := apply((record.key or b"").decode(), None if record.value is None else json.loads(record.value), place):
@@ -118,7 +118,7 @@ class ConnectReplay:
         kind, name = found.groups() if found else ("", "")
         place = place._replace(connector=name)
         if kind == "connector":
-            return self._configured(name, value, place)
+            return self._apply_connector_config(name, value, place)
         if value is None:
             return None
         if kind == "commit":
@@ -128,7 +128,7 @@ class ConnectReplay:
             return _Kept(place._replace(what=translatable("target state"), detail=str(value.get("state.v2") or value["state"])))
         return _Kept(place._replace(what=translatable("restart requested"))) if kind == "restart-connector" else None
 
-    def _configured(self, name: str, value: Any, place: ConnectChange) -> _Kept:
+    def _apply_connector_config(self, name: str, value: Any, place: ConnectChange) -> _Kept:
         if value is None:
             self._settings.pop(name, None)
             self._task_counts.pop(name, None)
@@ -140,7 +140,7 @@ class ConnectReplay:
         changed = {setting: now.get(setting, "") for setting in sorted({*before, *now}) if before.get(setting) != now.get(setting)}
         return _Kept(place._replace(what=what), now.get(PLUGIN_SETTING, ""), changed)
 
-    def _status(self, key: str, value: Any, place: ConnectChange) -> _Kept | None:
+    def _apply_status(self, key: str, value: Any, place: ConnectChange) -> _Kept | None:
         if (found := _STATUS_KEY.fullmatch(key)) is None:
             return None
         name, task, topic = found[1] or found[2] or found[5], int(found[3] or -1), found[4]
@@ -159,7 +159,7 @@ class ConnectReplay:
         detail = " · ".join(filter(None, (status.worker_id, status.root_cause)))
         return _Kept(place._replace(connector=name, task=task, what=status.state, detail=detail))
 
-    def _offset(self, key: str, value: Any, place: ConnectChange) -> _Kept:
+    def _apply_offset(self, key: str, value: Any, place: ConnectChange) -> _Kept:
         name, partition = _source_partition(key)
         if value is None:
             self._offsets[name].pop(partition, None)

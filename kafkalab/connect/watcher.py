@@ -122,7 +122,7 @@ class ConnectWatcher:
         state, has_news, problem = self.state, False, ""
         try:
             self._joined_at = {url: self._joined_at.get(url, time.monotonic()) for url in sighting.urls}
-            self._called = {url: self._greet(url, sighting) for url in sorted(sighting.urls)}
+            self._called = {url: self._check_worker(url, sighting) for url in sorted(sighting.urls)}
             state = replace(state, workers=[worker for worker, _ in self._called.values()])
             self._worker_ids.update(worker.worker_id for worker in state.workers)
             self._find_topics(sighting)
@@ -138,10 +138,10 @@ class ConnectWatcher:
         connectors = self._replay.connectors()
         if not is_replayed and state.can_be_called:
             try:
-                connectors, problem = state.call(lambda api: _listed(api, sighting.in_focus), LOOK_TIMEOUT_S), ""
+                connectors, problem = state.call(lambda api: _list_connectors(api, sighting.in_focus), LOOK_TIMEOUT_S), ""
             except WorkerError as error:
                 connectors, problem = connectors or list(state.connectors.values()), problem or str(error)
-        self._learn_passwords(state, {*self._replay.plugins(), *(known.plugin for known in connectors)})
+        self._load_password_keys(state, {*self._replay.plugins(), *(known.plugin for known in connectors)})
         # Register the passwords from all current and previous configs, so that they are masked in stack traces.
         for connector in connectors:
             self._masker.settings(connector.plugin, connector.settings)
@@ -151,7 +151,7 @@ class ConnectWatcher:
         self.state = replace(state, connectors=masked, history=history, topics=topics, problem=problem)
         return self.state
 
-    def _greet(self, url: str, sighting: WorkerSighting) -> tuple[ConnectWorker, float]:
+    def _check_worker(self, url: str, sighting: WorkerSighting) -> tuple[ConnectWorker, float]:
         """Contact a worker and check that it belongs to this Kafka cluster.
 
         The check is needed because a remote worker may advertise ``localhost``, where an unrelated worker could be listening.
@@ -186,7 +186,7 @@ class ConnectWatcher:
             self._replay, self._tails = ConnectReplay(), {}
         self._tails = {store: self._tails.get(store) or TopicTail(self._client, topic) for store, topic in found.items()}
 
-    def _learn_passwords(self, state: ConnectState, plugins: set[str]) -> None:
+    def _load_password_keys(self, state: ConnectState, plugins: set[str]) -> None:
         with suppress(WorkerError):
             for plugin in plugins - self._masker.typed.keys():
                 self._masker.typed[plugin] = state.call(partial(_passwords_of, plugin), LOOK_TIMEOUT_S)
@@ -200,7 +200,7 @@ def _passwords_of(plugin: str, api: WorkerApi) -> set[str]:
         return set()
 
 
-def _listed(api: WorkerApi, in_focus: str) -> list[Connector]:
+def _list_connectors(api: WorkerApi, in_focus: str) -> list[Connector]:
     """List connectors through the REST API, as a fallback when the internal topics are missing or unreadable.
 
     Offsets and topics require two extra calls per connector, so they are fetched only for the displayed connector.

@@ -62,7 +62,7 @@ class LabMirror(ClusterProxy):
             raise HostError(reason)
         threading.Thread(target=self._run, name="kafkalab-mirror", daemon=True).start()
         self._wait_for_frame(0.0, FIRST_FRAME_TIMEOUT_S)
-        self._known_facts()
+        self._require_host_info()
 
     def wait_until_ready(self, timeout: float) -> None:
         """Return immediately, because a lab can be opened in any state, even with all its brokers down."""
@@ -92,24 +92,24 @@ class LabMirror(ClusterProxy):
     @property
     def bootstrap_servers(self) -> str:
         """The addresses of all brokers."""
-        return self._known_facts().bootstrap_servers
+        return self._require_host_info().bootstrap_servers
 
     @property
     def access(self) -> ClusterAccess:
         """The connection settings for the app's clients."""
-        return self._known_facts().access
+        return self._require_host_info().access
 
     @property
     def reach(self) -> tuple[ListenerReach, ...]:
         """Return each listener's advertised addresses and the machines that can connect to that listener."""
-        return self._known_facts().reach
+        return self._require_host_info().reach
 
     @property
     def data_dir(self) -> Path:
         """The directory that contains the node directories."""
-        return self._known_facts().data_dir
+        return self._require_host_info().data_dir
 
-    def _known_facts(self) -> HostFacts:
+    def _require_host_info(self) -> HostFacts:
         if self._facts is None:
             text = translatable("The cluster {name} has not responded yet. Check whether its process is suspended.")
             raise HostError(self._end_reason or text.format(name=self._lab.name))

@@ -77,7 +77,7 @@ class RegistryService:
         if self.cluster.options.schema_registry:
             self._listener = self._bind(self._port)
         elif not self._is_due:
-            self._remember(enabled=False)
+            self._save_state(enabled=False)
 
     def note_ready(self, timeout_s: float) -> None:
         """Start the registry when the cluster first becomes ready, if the registry was requested or was enabled in the previous run."""
@@ -116,7 +116,7 @@ class RegistryService:
                     )
             if port is not None:
                 self._chosen_port = port
-            self._remember(enabled=True)
+            self._save_state(enabled=True)
             self._report()
             return self.url
 
@@ -126,7 +126,7 @@ class RegistryService:
             if not self._is_closed:
                 self._is_due = False
                 self._close_listener()
-                self._remember(enabled=False)
+                self._save_state(enabled=False)
                 self._report()
 
     def loaded_state(self) -> State | None:
@@ -183,7 +183,7 @@ class RegistryService:
             level = SchemaRegistryLevel(url=self.url, cluster_id=self.cluster.cluster_id, revision=self._revision)
             self.cluster.hub.level(SchemaRegistryKey(), level if level.url else None)
 
-    def _remember(self, *, enabled: bool) -> None:
+    def _save_state(self, *, enabled: bool) -> None:
         if (data_dir := self.cluster.options.data_dir) is not None:
             try:
                 write_registry_state(data_dir, RegistryState(enabled, self._chosen_port))

@@ -47,11 +47,11 @@ class PartitionComparison:
         """
         self._index = 0
         self._asked = sorted(offsets, reverse=True)
-        self._arrivals = self._arrived()
+        self._arrivals = self._target_batches()
         self._target_index, self._target_end = 0, 0
         self._target_batch: ReadBatch | None = None
         with at(SOURCE, self.transfer.partition):
-            for batch in committed(self._sent()):
+            for batch in committed(self._source_batches()):
                 on_step(batch.header.base_offset)
                 self.source_count += len(batch.offsets)
                 self._compare(batch)
@@ -60,14 +60,14 @@ class PartitionComparison:
         # Check the rest of the target, because a duplicate may follow the last record.
         self._seek(self.transfer.bookmark.copied)
 
-    def _sent(self) -> Iterator[ReadBatch]:
+    def _source_batches(self) -> Iterator[ReadBatch]:
         transfer, bookmark = self.transfer, self.transfer.bookmark
         for batch in read_batches(transfer.source_logs, transfer.partition.partition, range(bookmark.source_start, bookmark.source_end)):
             if batch.standing is Standing.ABORTED:
                 self.aborted += len(batch.offsets)
             yield batch
 
-    def _arrived(self) -> Iterator[ReadBatch]:
+    def _target_batches(self) -> Iterator[ReadBatch]:
         transfer, bookmark = self.transfer, self.transfer.bookmark
         written = range(bookmark.target_start, bookmark.target_end)
         with at(TARGET, transfer.partition):
@@ -95,7 +95,7 @@ class PartitionComparison:
             self._target_index = self._target_end + ahead
             self._target_end = self._target_index + header.last_offset_delta + 1
 
-    def _reach(self, offset: int) -> int:
+    def _advance_to(self, offset: int) -> int:
         """Advance to the earliest copied record that could have come from the given source offset. Return that record's offset on the
         target.
         """
@@ -111,12 +111,12 @@ class PartitionComparison:
 
     def _translate_next(self) -> None:
         offset = self._asked.pop()
-        self.translated[offset] = self._reach(offset)
+        self.translated[offset] = self._advance_to(offset)
 
     def _compare(self, batch: ReadBatch) -> None:
         offsets = batch.offsets
         if not (self._asked and self._asked[-1] <= offsets[-1]):
-            self._reach(offsets[0])
+            self._advance_to(offsets[0])
             if self._is_next(batch):
                 self._index += len(offsets)
                 self.equal += len(offsets)
@@ -140,7 +140,7 @@ class PartitionComparison:
 
         Return False if the records differ. This can happen if the original of the copied record has since been deleted from the source.
         """
-        target_offset = self._reach(offset)
+        target_offset = self._advance_to(offset)
         if self._index >= self.transfer.bookmark.copied:
             text = translatable("{partition}: the target does not have the source's record at offset {offset}.")
             raise SidesDiffer(text.format(partition=self.transfer.partition, offset=offset))

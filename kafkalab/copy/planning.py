@@ -239,7 +239,7 @@ class _Planner:
                 text = translatable("{partition}: copying stops at offset {offset} because an open transaction starts there.")
                 self._note(text, partition=partition, offset=end)
             if options.last is not None:
-                start = _start_of_last(FetchedLogs(source, topic.name), partition.partition, range(start, end), options.last)
+                start = _start_of_last_records(FetchedLogs(source, topic.name), partition.partition, range(start, end), options.last)
             elif timed:
                 start = end if timed[partition].offset < 0 else min(end, timed[partition].offset)
             if (bookmark := earlier.get(partition)) is not None:
@@ -292,7 +292,7 @@ class _Planner:
         self._plan.acls = sorted(wanted.difference(found[TARGET]))
 
 
-def _start_of_last(logs: Logs, partition: int, offsets: range, count: int) -> int:
+def _start_of_last_records(logs: Logs, partition: int, offsets: range, count: int) -> int:
     """Return the offset at which the last ``count`` records start.
 
     The log has to be read, because transaction markers, aborted records and compaction leave gaps in the offsets.

@@ -138,11 +138,11 @@ class _CopyRun:
             self._transfer()
             comparisons = self._compare()
             for group, offsets in plan.groups.items():
-                self._set_group(group, offsets, comparisons)
+                self._commit_group_offsets(group, offsets, comparisons)
             if plan.acls:
                 with at(TARGET):
                     create_acls(self._target, plan.acls)
-                    _await(self._target, lambda: all(knows_change(self._target, acl, exists=True) for acl in plan.acls))
+                    _wait_until(self._target, lambda: all(knows_change(self._target, acl, exists=True) for acl in plan.acls))
                 report.acls = len(plan.acls)
         except ClientError as error:
             report.is_interrupted = True
@@ -167,11 +167,11 @@ class _CopyRun:
         ranges = {partition: offsets for topic in self._plan.topics for partition, offsets in topic.ranges.items()}
         try:
             self._prepare()
-            self._each(COPYING, sum(map(len, ranges.values())), ranges.items(), lambda item: self._copy(*item))
+            self._run_in_parallel(COPYING, sum(map(len, ranges.values())), ranges.items(), lambda item: self._copy(*item))
         finally:
             self._restore_configs()
 
-    def _each(self, stage: str, total: int, items: Iterable[Item], work: Callable[[Item], object]) -> None:
+    def _run_in_parallel(self, stage: str, total: int, items: Iterable[Item], work: Callable[[Item], object]) -> None:
         """Process items in parallel. After the first failure, the other workers stop at their next step."""
 
         def guarded(item: Item) -> None:
@@ -224,7 +224,7 @@ class _CopyRun:
         # throttling does not delay saving the bookmarks of other topics.
         with plan.target.client(TIMEOUT_S, None) as creator, plan.target.client(TIMEOUT_S, None) as writer:
             creator.on_wait = self._on_wait
-            self._each(
+            self._run_in_parallel(
                 PREPARING, len(plan.topics), plan.topics, lambda topic: self._prepare_topic(replace(topic), bookmarks, creator, writer)
             )
 
@@ -252,7 +252,7 @@ class _CopyRun:
             if changed := {partition: bookmark for partition, bookmark in bookmarks.items() if bookmark != stored.get(partition)}:
                 retry_on_new(target, lambda: save_bookmarks(target, group, changed))
             if is_new:
-                _await(self._target, lambda: has_own_values(self._target, name, topic.settings))
+                _wait_until(self._target, lambda: has_own_values(self._target, name, topic.settings))
             if topic.ranges:
                 self._batch_bytes_max[name] = int(describe_topic(self._target, name)["max.message.bytes"].value or 0)
             if topic.restore:
@@ -343,7 +343,7 @@ class _CopyRun:
             self._step(partition, bookmark.source_end - bookmark.source_start)
 
         total = sum(transfer.bookmark.source_end - transfer.bookmark.source_start for transfer in self._transfers.values())
-        self._each(COMPARING, total, self._transfers, compare)
+        self._run_in_parallel(COMPARING, total, self._transfers, compare)
         for topic in (topic for topic in self._plan.topics if topic.ranges):
             own = [comparisons[partition] for partition in topic.ranges if partition in comparisons]
             equal = self._report.equal[topic.name] = sum(result.equal for result in own)
@@ -366,7 +366,7 @@ class _CopyRun:
             for difference in find_differences(topic, comparison, source[partition], target[partition]):
                 (self._report.problems if difference.is_problem else self._report.differences).append(difference.text)
 
-    def _set_group(
+    def _commit_group_offsets(
         self, group: str, offsets: Mapping[TopicPartition, Committed], comparisons: Mapping[TopicPartition, PartitionComparison]
     ) -> None:
         """Commit a group's translated offsets on the target cluster, skipping partitions that failed verification. An error for this group
@@ -390,13 +390,13 @@ class _CopyRun:
                         self._report.notes.append(text.format(group=group, offset=current.offset, partition=partition))
                         del wanted[partition]
                 set_offsets(self._target, group, wanted)
-                _await(self._target, lambda: wanted.items() <= committed_offsets(self._target, group).items())
+                _wait_until(self._target, lambda: wanted.items() <= committed_offsets(self._target, group).items())
             self._report.groups.append(group)
         except CopyError as error:
             self._report.problems.append(str(error))
 
 
-def _await(target: KafkaClient, is_applied: Callable[[], bool]) -> None:
+def _wait_until(target: KafkaClient, is_applied: Callable[[], bool]) -> None:
     def attempt() -> None:
         if not is_applied():
             raise BrokerError(Errors.REQUEST_TIMED_OUT, translatable("The brokers have not applied the change yet."))
@@ -406,4 +406,4 @@ def _await(target: KafkaClient, is_applied: Callable[[], bool]) -> None:
 
 def _alter(target: KafkaClient, topic: str, configs: Changes) -> None:
     retry_on_new(target, lambda: alter_topics(target, {topic: configs}))
-    _await(target, lambda: all(has_own_values(target, topic, configs, node_id=broker) for broker in target.metadata(()).brokers))
+    _wait_until(target, lambda: all(has_own_values(target, topic, configs, node_id=broker) for broker in target.metadata(()).brokers))

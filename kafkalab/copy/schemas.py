@@ -43,7 +43,7 @@ Ranges = Mapping[TopicPartition, range]
 def plan_schemas(plan: CopyPlan, client: CopyClient, ranges: Ranges, on_progress: Callable[[CopyProgress], object]) -> None:
     """Find the schemas used by the records in the given source ranges and add them to the plan, or explain why they cannot be copied."""
     if plan.source.registry is None or plan.target.registry is None:
-        _note_missing_registry(plan, client, ranges)
+        _warn_missing_registry(plan, client, ranges)
         return
     source = CopyRegistry(SOURCE, plan.source.registry, client.is_cancelled)
     target = CopyRegistry(TARGET, plan.target.registry, client.is_cancelled)
@@ -80,7 +80,7 @@ def _records(batches: Iterable[ReadBatch]) -> Iterator[Record]:
             raise PartitionUnavailable.damaged(batch.header.base_offset) from error
 
 
-def _note_missing_registry(plan: CopyPlan, client: CopyClient, ranges: Ranges) -> None:
+def _warn_missing_registry(plan: CopyPlan, client: CopyClient, ranges: Ranges) -> None:
     sampled = {partition.topic: partition for partition, offsets in ranges.items() if offsets}
     topics = [topic for topic, partition in sampled.items() if _appears_to_use_schemas(client, partition, ranges[partition])]
     if topics:
@@ -134,9 +134,9 @@ class _SchemaPlanner:
                                 missing.setdefault(subject, []).append(schema_id)
             done += len(offsets)
         for subject, ids in missing.items():
-            self._note_missing(subject, ids)
+            self._report_missing(subject, ids)
 
-    def _note_missing(self, subject: str, ids: list[SchemaId]) -> None:
+    def _report_missing(self, subject: str, ids: list[SchemaId]) -> None:
         text = translatable("{subject}: some records appear to use schema IDs that the source registry does not have, such as {id}.")
         if len(ids) == MISSES_MAX:
             text = translatable("{subject}: stopped looking for schemas because {count} schema IDs were not found in the source registry.")

@@ -46,7 +46,7 @@ class PartitionTransfer:
         """Copy up to a source offset. ``on_step`` is called between batches, and may raise."""
         with at(SOURCE, self.partition):
             if not self._has_arrived():
-                self._send_again()
+                self._resend()
             while self.bookmark.source_end < source_end:
                 start = self.bookmark.source_end
                 try:
@@ -62,7 +62,7 @@ class PartitionTransfer:
                 on_step()
         self._save()
 
-    def _send_again(self) -> None:
+    def _resend(self) -> None:
         """Resend the unconfirmed batch with exactly the same records, because the broker may still append the first attempt."""
         wanted, number = range(self.bookmark.source_end, self.bookmark.next_source_end), self.partition.partition
         self.bookmark = self.bookmark._replace(next_count=0)

@@ -31,7 +31,9 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     running = [node for node in nodes if node.state == "running"]
     if not only_running and len(running) < len(nodes):
         return joined(_state_of(translatable("node"), node) for node in nodes if node.state != "running")
-    if missing := _why_ensemble_unhealthy([node.node_id for node in running if ZOOKEEPER in node.roles], view, needs_all=not only_running):
+    if missing := _ensemble_unhealthy_reason(
+        [node.node_id for node in running if ZOOKEEPER in node.roles], view, needs_all=not only_running
+    ):
         return missing
     controller_id, epoch = active_controller(levels)
     if controller_id == -1 and not any("controller" in node.roles for node in nodes):
@@ -46,7 +48,7 @@ def why_unhealthy(nodes: Sequence[NodeFacts], levels: Mapping[LevelKey, Level], 
     return _unhealthy_partitions(view) if partitions else None
 
 
-def _why_ensemble_unhealthy(servers: Sequence[int], view: LevelView, *, needs_all: bool) -> str | None:
+def _ensemble_unhealthy_reason(servers: Sequence[int], view: LevelView, *, needs_all: bool) -> str | None:
     known = {node_id: level for node_id in servers if (level := view.get(EnsembleKey(node_id))) is not None}
     # Consider only the servers in the newest epoch. An isolated former leader still reports itself as the leader until syncLimit expires.
     epoch = max((level.epoch for level in known.values()), default=0)

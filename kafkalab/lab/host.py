@@ -160,7 +160,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         self._voice = Voice(self._name_of)
         self._event_log = EventLog(self._voice)
         self._events = EventHistory()
-        self.hub.on_event = self._note_event
+        self.hub.on_event = self._record_event
         self._has_own_process = has_own_process
         self._has_window = has_window
         self._on_command = on_command
@@ -239,7 +239,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             # Start the controllers or ZooKeeper servers first, so that the brokers can connect without retrying.
             failures.update(self._supervisor.await_started(first))
             first = []
-            if not failures and not cluster.zookeepers and sum(self._logs_of(node_id) for node_id in others) >= MANY_LOGS:
+            if not failures and not cluster.zookeepers and sum(self._estimate_log_count(node_id) for node_id in others) >= MANY_LOGS:
                 self._await_active_controller()
         for node_id in others:
             self._supervisor.launch(node_id)
@@ -250,7 +250,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         if failures and not self._closing.is_set():
             raise ClusterStartError(failures)
 
-    def _note_event(self, event: Event) -> None:
+    def _record_event(self, event: Event) -> None:
         self._events.add(event)
         self._event_log.write(event)
 
@@ -259,7 +259,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         roles = () if node is None else tuple(node.plan.roles)
         return f"{roles[0] if len(roles) == 1 else 'node'} {node_id}"
 
-    def _logs_of(self, node_id: int) -> int:
+    def _estimate_log_count(self, node_id: int) -> int:
         """The approximate number of logs that a node will open when it starts."""
         logs = 0
         for directory in self._supervisor.node(node_id).spec.directories:
@@ -519,7 +519,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
     def _add_broker(self, rack: str | None, timeout: float) -> int:
         deadline = time.monotonic() + timeout
-        self._check_room()
+        self._check_can_add_node()
         racks = [rack] if rack else self._racks
         node_id = self._start_added(lambda cluster: with_broker(self.data_dir, cluster, self._listeners, racks, self._rng)).node_id
         facts = next(node for node in self._supervisor.facts() if node.node_id == node_id)
@@ -537,13 +537,13 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             removal.check(self._settings)
             removal.run()
             folder = self._supervisor.node(node_id).spec.data_dir
-            self._forget(node_id)
+            self._remove_from_layout(node_id)
             try:
                 delete_node_files(folder)
             except OSError as e:
                 _log.warning("could not delete all files of removed broker %s: %s", node_id, e)
 
-    def _check_room(self) -> None:
+    def _check_can_add_node(self) -> None:
         if self._planned().is_left_by_kafka:
             raise HostError(translatable("Cannot add a node, because the data directory belongs to a single Apache Kafka node."))
 
@@ -557,7 +557,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         self._supervisor.start(added.node_id)
         return added
 
-    def _forget(self, node_id: int) -> None:
+    def _remove_from_layout(self, node_id: int) -> None:
         """Permanently remove a node from the cluster layout."""
         if not self._supervisor.is_down(node_id):
             self.stop(node_id)
@@ -579,7 +579,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             self._supervisor.remove(self._supervisor.node(node_id))
         self.hub.emit(NodeRemoved(at_ms=wall_ms(), node_id=node_id))
 
-    def _adopt(self, cluster: ClusterPlan) -> None:
+    def _apply_layout(self, cluster: ClusterPlan) -> None:
         """Apply a changed cluster layout.
 
         New nodes are added but not started, and removed nodes are stopped. The remaining nodes pick up the changes the next time they
@@ -625,8 +625,8 @@ class LocalCluster(RecordedCommands, ClusterInterface):
 
         :raises HostError: if the controller could not be added before the timeout.
         """
-        self._check_room()
-        self._check_own_quorum()
+        self._check_can_add_node()
+        self._check_kraft_mode()
         deadline = time.monotonic() + timeout
         with self._admin.task(translatable("Upgrading kraft.version"), timeout) as client:
             let_voters_change(client)
@@ -651,16 +651,16 @@ class LocalCluster(RecordedCommands, ClusterInterface):
                         node_id=node_id, role=translatable(node.plan.role)
                     )
                 )
-        self._check_own_quorum()
+        self._check_kraft_mode()
         with self._admin.task(translatable("Upgrading kraft.version"), timeout) as client:
             let_voters_change(client)
         with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
             remove_voter(client, node_id)
-        self._forget(node_id)
+        self._remove_from_layout(node_id)
         with self._admin.task(translatable("Removing controller {node_id}").format(node_id=node_id), timeout) as client:
             unregister_controller(client, node_id)
 
-    def _check_own_quorum(self) -> None:
+    def _check_kraft_mode(self) -> None:
         if self._planned().zookeepers:
             raise HostError(translatable("Controllers cannot be added or removed while the cluster uses ZooKeeper."))
 
@@ -718,14 +718,14 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             raise DataDirInUse(str(data_dir), e.pid, has_window=e.note == WINDOW) from e
         except OSError as e:
             if e.errno == errno.ENOSPC:
-                raise _disk_is_full(data_dir, 0) from e
+                raise _disk_full_error(data_dir, 0) from e
             raise HostError(
                 translatable(
                     "The data directory {path} cannot be used: {error}. Change its permissions or choose another directory."
                 ).format(path=data_dir, error=e.strerror or e)
             ) from e
         if (free_bytes := shutil.disk_usage(data_dir).free) < FREE_BYTES_MIN:
-            raise _disk_is_full(data_dir, free_bytes)
+            raise _disk_full_error(data_dir, free_bytes)
         options = self._options
         self._plan = cluster = plan(
             data_dir,
@@ -773,7 +773,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
             self._supervisor,
             self.hub,
             planned=self._planned,
-            adopt=self._adopt,
+            adopt=self._apply_layout,
             with_quorum=lambda: with_quorum(self.data_dir, self._planned(), self._listeners, self._options.controllers, self._rng),
             wait_for_levels=self._wait_for_levels,
         )
@@ -945,7 +945,7 @@ class ClusterHost(LocalCluster):
         return self._supervisor.wait_until_all_gone(timeout)
 
 
-def _disk_is_full(data_dir: Path, free_bytes: int) -> HostError:
+def _disk_full_error(data_dir: Path, free_bytes: int) -> HostError:
     return HostError(
         translatable(
             "The disk that contains the data directory {path} is full ({size} kB free). Free some space or choose another directory."

@@ -51,7 +51,7 @@ _log = logging.getLogger(logger_name(__name__))
 Levels = Mapping[LevelKey, Level]
 
 _LAST_STEPS: Final = (MigrationStep.FINALIZE_CONTROLLER, MigrationStep.STOP_ZOOKEEPER)
-_BEYOND: Final[Mapping[str, tuple[MigrationStep, ...]]] = {
+_STEPS_AFTER_PHASE: Final[Mapping[str, tuple[MigrationStep, ...]]] = {
     "controllers": (MigrationStep.REGISTER_BROKER, MigrationStep.CONVERT_BROKER, *_LAST_STEPS),
     "dual_write": (MigrationStep.CONVERT_BROKER, *_LAST_STEPS),
     "brokers": _LAST_STEPS,
@@ -110,13 +110,13 @@ class ClusterMigration:
 
         :raises HostError: if the phase is unknown or cannot be reached.
         """
-        if not isinstance(until, str) or until not in _BEYOND:
+        if not isinstance(until, str) or until not in _STEPS_AFTER_PHASE:
             text = translatable("Invalid migration target {goal!r}. Use one of: {goals}.")
-            raise HostError(text.format(goals=", ".join(_BEYOND), goal=until))
+            raise HostError(text.format(goals=", ".join(_STEPS_AFTER_PHASE), goal=until))
 
         def choose(modes: ClusterModes) -> MigrationMove | None:
             move = next_move(modes)
-            return None if move is None or move.step in _BEYOND[until] else move
+            return None if move is None or move.step in _STEPS_AFTER_PHASE[until] else move
 
         self._run(choose, one_step, timeout)
 
@@ -143,11 +143,11 @@ class ClusterMigration:
             # Do not wait for a healthy cluster if the rollback only removes unused controllers. Those controllers may never have become
             # healthy.
             if first is None or first.step is not MigrationStep.REMOVE_CONTROLLERS or not is_untouched(self._modes):
-                self._start_nodes_that_are_down()
-                self._settle(timeout)
+                self._start_stopped_nodes()
+                self._wait_until_stable(timeout)
             while (move := choose(self._modes)) is not None:
                 self._carry_out(move)
-                self._settle(timeout)
+                self._wait_until_stable(timeout)
                 # Restart all controllers without pausing, even in single-step mode. There is nothing to observe between these restarts, and
                 # rollback is no longer possible.
                 if one_step and move.step is not MigrationStep.FINALIZE_CONTROLLER:
@@ -163,7 +163,7 @@ class ClusterMigration:
             text = translatable("All brokers must be running for a migration. Restart the cluster so that it includes brokers {ids}.")
             raise HostError(text.format(ids=listed(absent)))
 
-    def _start_nodes_that_are_down(self) -> None:
+    def _start_stopped_nodes(self) -> None:
         modes = self._modes
         with self._supervisor.changed:
             down = self._launch([node_id for node_id in (*modes.controllers, *modes.brokers) if self._supervisor.is_down(node_id)])
@@ -190,13 +190,13 @@ class ClusterMigration:
         with self._supervisor.changed:
             # Delete any controller files left by an interrupted rollback, so that the new controllers do not load the old logs.
             for folder in self._data_dir.glob("controller-*"):
-                if self._is_of_this_cluster(folder):
+                if self._belongs_to_cluster(folder):
                     delete_node_files(folder)
             self._adopt(self._with_quorum())
             added = self._launch(list(self._modes.controllers))
         self._await_started(added)
 
-    def _is_of_this_cluster(self, folder: Path) -> bool:
+    def _belongs_to_cluster(self, folder: Path) -> bool:
         line = f"cluster.id={self._planned().cluster_id}".encode()
         return any(path.name == META_PROPERTIES_FILE and line in path.read_bytes().splitlines() for path in paths_of_node(folder))
 
@@ -209,7 +209,7 @@ class ClusterMigration:
                 supervisor.stop(node_id)
         with supervisor.changed:
             if supervisor.is_closing or not all(map(supervisor.is_down, node_ids)):
-                raise self._stopped(translatable("another command started or stopped nodes during the migration"))
+                raise self._stopped_error(translatable("another command started or stopped nodes during the migration"))
             self._adopt(with_changed_nodes(self._data_dir, self._planned(), node_ids, lambda node: replace(node, mode=mode)))
             self._launch(list(node_ids))
         self._await_started(list(node_ids))
@@ -237,30 +237,30 @@ class ClusterMigration:
     def _await_started(self, node_ids: list[int]) -> None:
         self.report()
         if failures := self._supervisor.await_started(node_ids):
-            raise self._stopped(ClusterStartError(failures).args[0])
+            raise self._stopped_error(ClusterStartError(failures).args[0])
 
     # --- waiting ---------------------------------------------------------------------------------
 
-    def _settle(self, timeout: float) -> None:
+    def _wait_until_stable(self, timeout: float) -> None:
         """Wait until the previous migration step has taken full effect and the cluster can tolerate the loss of any one node."""
 
         def is_settled(levels: Levels) -> bool:
-            if lost := self._why_hopeless():
-                raise self._stopped(lost)
-            before, self._obstacle = self._obstacle, self._why_unsettled(levels) or ""
+            if lost := self._fatal_reason():
+                raise self._stopped_error(lost)
+            before, self._obstacle = self._obstacle, self._unstable_reason(levels) or ""
             if self._obstacle != before:
                 self.report()
             return not self._obstacle
 
         if not self._wait_for_levels(is_settled, timeout):
             text = translatable("after {seconds:g} s, {reason}").format(seconds=timeout, reason=self._obstacle)
-            raise self._stopped(translatable("the cluster was closed") if self._supervisor.is_closing else text)
+            raise self._stopped_error(translatable("the cluster was closed") if self._supervisor.is_closing else text)
 
-    def _stopped(self, why: str) -> HostError:
+    def _stopped_error(self, why: str) -> HostError:
         self._obstacle = why
         return HostError(translatable("The migration has stopped: {reason}. Run the command again to continue.").format(reason=why))
 
-    def _why_hopeless(self) -> str | None:
+    def _fatal_reason(self) -> str | None:
         modes, nodes = self._modes, self._supervisor.facts()
         for node in nodes:
             if node.state in DOWN and node.node_id not in modes.ensemble:
@@ -268,7 +268,7 @@ class ClusterMigration:
                 return text.format(role=translatable(min(node.roles)), node_id=node.node_id, state=translatable(node.state))
         return None if is_final(modes) else why_never_ready(nodes)
 
-    def _why_unsettled(self, levels: Levels) -> str | None:
+    def _unstable_reason(self, levels: Levels) -> str | None:
         modes = self._modes
         view = LevelView(levels)
         for node_id in modes.controllers:

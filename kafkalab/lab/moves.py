@@ -72,12 +72,12 @@ class ReplicaMoves:
                 )
                 raise ClientError(text.format(seconds=f"{client.timeout_s:g}"))
             client.pause(WAIT_INTERVAL_S)
-        self._remove_ended(client)
+        self._remove_finished_throttles(client)
 
     def cancel(self, client: KafkaClient, topic: str | None) -> None:
         """Cancel the reassignments of one topic, or of all topics if ``topic`` is None."""
         reassign(client, {partition: None for partition in list_moves(client) if topic in (None, partition.topic)})
-        self._remove_ended(client)
+        self._remove_finished_throttles(client)
 
     def set_throttle(self, client: KafkaClient, bytes_per_second: int | None) -> None:
         """Throttle the ongoing reassignments. Pass None to remove all replication throttles from the cluster."""
@@ -87,7 +87,7 @@ class ReplicaMoves:
                 throttled = [topic for topic, own in topic_values(client, metadata.topics, THROTTLED_REPLICAS).items() if any(own.values())]
                 self._topics = {topic: dict.fromkeys(THROTTLED_REPLICAS) for topic in (*self._topics, *throttled)}
                 self._brokers = {broker: dict.fromkeys(THROTTLED_RATES) for broker in (*self._brokers, *metadata.brokers)}
-                client.retry(lambda: self._remove(client, moving=set()))
+                client.retry(lambda: self._remove_throttles(client, moving=set()))
             elif moves := list_moves(client):
                 self._throttle(client, moves, bytes_per_second)
             else:
@@ -99,8 +99,8 @@ class ReplicaMoves:
         in_service = client.retry(lambda: client.metadata(())).brokers.keys()
         brokers = in_service & {broker for move in moves.values() for broker in (*move.sources, *move.adding)}
         settings = throttled_replicas(moves)
-        rates = {broker: self._present(client, broker, THROTTLED_RATES) for broker in brokers - self._brokers.keys()}
-        self._topics |= {topic: self._present(client, topic, THROTTLED_REPLICAS) for topic in settings.keys() - self._topics.keys()}
+        rates = {broker: self._current_configs(client, broker, THROTTLED_RATES) for broker in brokers - self._brokers.keys()}
+        self._topics |= {topic: self._current_configs(client, topic, THROTTLED_REPLICAS) for topic in settings.keys() - self._topics.keys()}
         self._brokers |= rates
         if not self._is_watched:
             self._is_watched = True
@@ -109,7 +109,7 @@ class ReplicaMoves:
             client.retry(partial(alter_broker, client, broker, dict.fromkeys(THROTTLED_RATES, str(bytes_per_second))))
         client.retry(lambda: alter_topics(client, settings))
 
-    def _present(self, client: KafkaClient, owner: str | int, names: Sequence[str]) -> Changes:
+    def _current_configs(self, client: KafkaClient, owner: str | int, names: Sequence[str]) -> Changes:
         """Read the current values of these topic or broker configs. Return them as config changes that can be applied later to restore the
         values.
         """
@@ -131,12 +131,12 @@ class ReplicaMoves:
             raise ClientError(text.format(broker=owner))
         return present
 
-    def _remove_ended(self, client: KafkaClient) -> None:
+    def _remove_finished_throttles(self, client: KafkaClient) -> None:
         with self._lock:
             if self._topics or self._brokers:
-                client.retry(partial(self._remove, client, moving={partition.topic for partition in list_moves(client)}))
+                client.retry(partial(self._remove_throttles, client, moving={partition.topic for partition in list_moves(client)}))
 
-    def _remove(self, client: KafkaClient, *, moving: set[str]) -> None:
+    def _remove_throttles(self, client: KafkaClient, *, moving: set[str]) -> None:
         if ended := self._topics.keys() - moving:
             existing = topic_values(client, ended, THROTTLED_REPLICAS)
             alter_topics(client, {topic: self._topics[topic] for topic in existing})
@@ -155,7 +155,7 @@ class ReplicaMoves:
             while True:
                 client.pause(WATCH_INTERVAL_S)
                 with suppress(ClientError):
-                    self._remove_ended(client)
+                    self._remove_finished_throttles(client)
                 with self._lock:
                     if not self._topics and not self._brokers:
                         self._is_watched = False

@@ -108,7 +108,7 @@ class RecordedCommands(ClusterCommands, ClientFindings):
             self._recorder.note_failure(title, detail)
 
 
-def _noted(command: Command) -> Callable[..., Any]:
+def _recorded(command: Command) -> Callable[..., Any]:
     @wraps(command.method)
     def note_and_run(self: RecordedCommands, *args: Any, **named: Any) -> Any:
         run = getattr(super(RecordedCommands, self), command.name)
@@ -128,4 +128,4 @@ def _noted(command: Command) -> Callable[..., Any]:
 
 
 for _command in COMMANDS.values():
-    setattr(RecordedCommands, _command.name, _noted(_command))
+    setattr(RecordedCommands, _command.name, _recorded(_command))

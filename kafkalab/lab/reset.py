@@ -33,7 +33,7 @@ class ClusterReset:
         self._cluster = cluster
         self._hub = hub
         self._supervisor = supervisor
-        self._baseline = self._ask_controller(read_baseline)
+        self._baseline = self._call_on_controller(read_baseline)
 
     def undo_faults(self) -> None:
         """Remove all faults, restart nodes as needed, and wait until the cluster is healthy."""
@@ -60,15 +60,15 @@ class ClusterReset:
     def restore(self) -> None:
         """Restore the saved metadata, and clear all recorded client activity. Any injected faults must be removed first."""
         cluster, baseline = self._cluster, self._baseline
-        usages = self._visit_all(partial(read_usage, list(baseline.topics)))
+        usages = self._run_on_all_nodes(partial(read_usage, list(baseline.topics)))
         # Check for consumers that are still open. They would rejoin their group and take partitions from the next test's consumers.
         if any(usage.has_members for usage in usages):
             raise HostError(translatable("The cluster cannot be reset while a group has members. Close all consumers first."))
-        if self._ask_controller(read_baseline).structure != baseline.structure:
+        if self._call_on_controller(read_baseline).structure != baseline.structure:
             raise HostError(
                 translatable("The cluster cannot be reset because its nodes, racks or feature levels have changed. Start a new cluster.")
             )
-        self._visit_all(partial(restore, baseline, {topic for usage in usages for topic in usage.written}))
+        self._run_on_all_nodes(partial(restore, baseline, {topic for usage in usages for topic in usage.written}))
         if self.settle() != baseline:
             raise HostError(_NOT_SETTLED)
         # Remove the group gauges. When a coordinator resigns, it leaves them in place for the next coordinator to update. After a reset,
@@ -82,14 +82,14 @@ class ClusterReset:
 
     def settle(self) -> Baseline:
         """Wait until every node has applied the committed metadata, and return that metadata."""
-        applied = partial(has_applied, self._ask_controller(idle_offset))
-        _poll(lambda: all(self._visit_all(applied)) or None)
-        return self._ask_controller(read_baseline)
+        applied = partial(has_applied, self._call_on_controller(idle_offset))
+        _poll(lambda: all(self._run_on_all_nodes(applied)) or None)
+        return self._call_on_controller(read_baseline)
 
-    def _ask_controller(self, function: Callable[[KafkaNode], T | None]) -> T:
-        return _poll(lambda: next((result for result in self._visit_all(function) if result is not None), None))
+    def _call_on_controller(self, function: Callable[[KafkaNode], T | None]) -> T:
+        return _poll(lambda: next((result for result in self._run_on_all_nodes(function) if result is not None), None))
 
-    def _visit_all(self, function: Callable[[KafkaNode], T]) -> list[T]:
+    def _run_on_all_nodes(self, function: Callable[[KafkaNode], T]) -> list[T]:
         try:
             results = [runner.visit(function, RESET_TIMEOUT_S) for runner in self._supervisor.live_runners()]
         except (TimeoutError, ChildEnded) as e:

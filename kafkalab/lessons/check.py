@@ -36,9 +36,9 @@ def proofs(lesson: Lesson) -> list[Proof]:
     """Return the test runs needed to check a lesson. Each run needs a new cluster and raises the same errors as :func:`prove`."""
     found: list[Proof] = [partial(prove, lesson)]
     for index, step in enumerate(lesson.steps):
-        found += [partial(_prove_irreversible, lesson, index, wrong) for wrong in step.wrong_solutions if wrong.needs_restart]
+        found += [partial(_verify_irreversible, lesson, index, wrong) for wrong in step.wrong_solutions if wrong.needs_restart]
     alternatives = max(len(step.alternatives) for step in lesson.steps)
-    return found + [partial(_prove_alternatives, lesson, number) for number in range(alternatives)]
+    return found + [partial(_verify_alternatives, lesson, number) for number in range(alternatives)]
 
 
 def prove(lesson: Lesson, stage: LessonStage, on_change: OnChange, ending: threading.Event) -> None:
@@ -50,20 +50,20 @@ def prove(lesson: Lesson, stage: LessonStage, on_change: OnChange, ending: threa
     """
     with _playing(lesson, stage, on_change, ending) as play:
         while play.view.phase is not Phase.FINISHED:
-            _prove_step(play, ending)
+            _verify_step(play, ending)
             play.next()
 
 
-def _prove_irreversible(
+def _verify_irreversible(
     lesson: Lesson, index: int, wrong: WrongSolution, stage: LessonStage, on_change: OnChange, ending: threading.Event
 ) -> None:
     with _playing(lesson, stage, on_change, ending) as play:
         while play.view.index < index:
             _pass_step(play, ending)
-        _prove_rejected(play, wrong, ending)
+        _verify_rejected(play, wrong, ending)
 
 
-def _prove_alternatives(lesson: Lesson, number: int, stage: LessonStage, on_change: OnChange, ending: threading.Event) -> None:
+def _verify_alternatives(lesson: Lesson, number: int, stage: LessonStage, on_change: OnChange, ending: threading.Event) -> None:
     """Check that the lesson can be completed with alternative solutions. Each step uses its alternative at index ``number``, if that
     alternative exists.
     """
@@ -96,27 +96,27 @@ def _pass_step(play: LessonPlay, ending: threading.Event) -> None:
     """Solve the current step and advance to the next, without checking the step's ``expect`` conditions."""
     index = play.view.index
     _apply_solution(play, ending)
-    _prove_solved(play)
+    _verify_solved(play)
     while play.view.index == index and play.view.phase is not Phase.FINISHED:
         play.next()
 
 
-def _prove_step(play: LessonPlay, ending: threading.Event) -> None:
+def _verify_step(play: LessonPlay, ending: threading.Event) -> None:
     step = play.step
-    _prove_no_surprise(play, "at the start of the step")
+    _verify_nothing_unexpected(play, "at the start of the step")
     alarms: list[str] = []
-    _prove_unsolved(play, alarms, ending)
+    _verify_unsolved(play, alarms, ending)
     wrong_solutions = [wrong for wrong in step.wrong_solutions if not wrong.needs_restart]
     for wrong in wrong_solutions:
-        _prove_rejected(play, wrong, ending)
+        _verify_rejected(play, wrong, ending)
     # Ignore the warnings that are already showing. If the last wrong solution has no undo commands, its warning stays visible until the
     # correct solution takes effect.
-    with _collecting_alarms(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
+    with _collect_warnings(play, alarms, ignored=_warnings(play) if wrong_solutions else ()):
         _apply_solution(play, ending)
-    _prove_solved(play)
+    _verify_solved(play)
     if unmet := play.unmet(step.expect):
         raise Violated(f"the 'expect:' condition is not met: {_described(play, unmet)}")
-    _prove_no_surprise(play, "at the end of the step")
+    _verify_nothing_unexpected(play, "at the end of the step")
     if alarms:
         raise Violated(f"the correct solution triggers a warning or a failure: {alarms[0]}")
     if play.missing:
@@ -125,16 +125,16 @@ def _prove_step(play: LessonPlay, ending: threading.Event) -> None:
         play.next()
 
 
-def _prove_unsolved(play: LessonPlay, alarms: list[str], ending: threading.Event) -> None:
+def _verify_unsolved(play: LessonPlay, alarms: list[str], ending: threading.Event) -> None:
     step = play.step
     if step.test:
         play.test()
-        _prove_no_problem(play)
+        _verify_no_error(play)
         if play.view.step.is_done:
             raise Violated(f"the test passes without the solution: {_described(play, step.until)}")
     elif step.do:
-        with _collecting_alarms(play, alarms):
-            if _ends_within(play, step.steady_s + UNDONE_S, ending):
+        with _collect_warnings(play, alarms):
+            if _completes_within(play, step.steady_s + UNDONE_S, ending):
                 raise Violated(f"the step is complete before its action runs: {_described(play, step.until)}")
     elif step.until:
         before = play.situation._replace(now=play.situation.since)
@@ -151,24 +151,24 @@ def _apply_solution(play: LessonPlay, ending: threading.Event) -> None:
         play.answer(step.right)
     if not (step.question and step.button):
         play.do_it()
-    _prove_no_problem(play)
+    _verify_no_error(play)
     if step.test:
         play.poll()
     elif step.until:
-        _ends_within(play, step.steady_s + WAIT_TIMEOUT_S, ending)
+        _completes_within(play, step.steady_s + WAIT_TIMEOUT_S, ending)
 
 
-def _prove_solved(play: LessonPlay) -> None:
+def _verify_solved(play: LessonPlay) -> None:
     step = play.step
     if step.test:
         play.test()
-        _prove_no_problem(play)
+        _verify_no_error(play)
     if step.until and not play.view.step.is_done:
-        _prove_no_surprise(play, "after the step's action")
+        _verify_nothing_unexpected(play, "after the step's action")
         raise Violated(f"the step is not complete after its action: {_described(play, play.unmet(step.until) or step.until)}")
 
 
-def _prove_rejected(play: LessonPlay, wrong: WrongSolution, ending: threading.Event) -> None:
+def _verify_rejected(play: LessonPlay, wrong: WrongSolution, ending: threading.Event) -> None:
     step, earlier = play.step, _warnings(play)
 
     def new_warnings() -> list[Surprise]:
@@ -176,20 +176,20 @@ def _prove_rejected(play: LessonPlay, wrong: WrongSolution, ending: threading.Ev
 
     with _reported_as(f"wrong solution in line {wrong.line}"):
         play.attempt(wrong.orders)
-        _prove_no_problem(play)
+        _verify_no_error(play)
         if step.test:
             play.test()
-            _prove_no_problem(play)
+            _verify_no_error(play)
         else:
             _poll_until(play, new_warnings, WAIT_TIMEOUT_S, ending)
-            _ends_within(play, step.steady_s + REJECTED_S, ending)
+            _completes_within(play, step.steady_s + REJECTED_S, ending)
         if play.view.step.is_done:
             raise Violated(f"the wrong solution is accepted as correct: {_described(play, step.until)}")
         if not step.test and not new_warnings():
             raise Violated("no explanation is shown. Add a 'failed:' or 'unexpected:' condition for this wrong solution")
         if wrong.undo:
             play.attempt(wrong.undo)
-            _prove_no_problem(play)
+            _verify_no_error(play)
             _poll_until(play, lambda: not new_warnings(), WAIT_TIMEOUT_S, ending)
             if play.view.step.is_done:
                 raise Violated(f"the 'undo:' line completes the step: {_described(play, step.until)}")
@@ -205,7 +205,7 @@ def _warnings(play: LessonPlay) -> list[Surprise]:
 
 
 @contextmanager
-def _collecting_alarms(play: LessonPlay, alarms: list[str], ignored: Sequence[Surprise] = ()) -> Iterator[None]:
+def _collect_warnings(play: LessonPlay, alarms: list[str], ignored: Sequence[Surprise] = ()) -> Iterator[None]:
     """Collect the warnings that a learner would see, checking each time the cluster state is read. Warnings that appear between two
     commands also count, because a learner enters commands one at a time.
     """
@@ -220,7 +220,7 @@ def _collecting_alarms(play: LessonPlay, alarms: list[str], ignored: Sequence[Su
         play.on_look = previous
 
 
-def _ends_within(play: LessonPlay, seconds: float, ending: threading.Event) -> bool:
+def _completes_within(play: LessonPlay, seconds: float, ending: threading.Event) -> bool:
     _poll_until(play, lambda: False, seconds, ending)
     return play.view.step.is_done
 
@@ -240,11 +240,11 @@ def _described(play: LessonPlay, conditions: Sequence[Condition]) -> str:
     return "; ".join(condition.describe(play.situation) for condition in conditions)
 
 
-def _prove_no_problem(play: LessonPlay) -> None:
+def _verify_no_error(play: LessonPlay) -> None:
     if play.view.problem:
         raise Violated(joined(("a command failed", play.view.problem), ": "))
 
 
-def _prove_no_surprise(play: LessonPlay, when: str) -> None:
+def _verify_nothing_unexpected(play: LessonPlay, when: str) -> None:
     if (surprise := play.surprise()) is not None:
         raise Violated(f"an 'unexpected:' condition is met {when}: {surprise.condition.describe(play.situation)}")

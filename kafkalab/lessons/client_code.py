@@ -69,7 +69,7 @@ def client_code(call: Call, facts: Facts) -> ClientCode:
     return code._replace(tools="") if _NOT_IN_TOOLS & changes.keys() else code
 
 
-def _opening(client: str, address: str, settings: Mapping[str, str]) -> list[str]:
+def _preamble(client: str, address: str, settings: Mapping[str, str]) -> list[str]:
     pairs = [f"    {name!r}: {value!r}," for name, value in {"bootstrap.servers": address, **settings}.items()]
     return [f"from confluent_kafka import {client}", "", f"{client.lower()} = {client}({{", *pairs, "})"]
 
@@ -95,7 +95,7 @@ def _producer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> C
         "producer.flush()",
     ]
     tool = command_line(["kafka-producer-perf-test", "--topic", spec.topic, *numbers, *_properties(settings)], address)
-    return ClientCode(tool, "\n".join(["import time", *_opening("Producer", address, settings), *loop]))
+    return ClientCode(tool, "\n".join(["import time", *_preamble("Producer", address, settings), *loop]))
 
 
 def _consumer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> ClientCode:
@@ -111,7 +111,7 @@ def _consumer(spec: ProgramSpec, settings: Mapping[str, str], address: str) -> C
     # Omit enable.auto.commit, because kafka-console-consumer supports only auto-commit.
     properties = _properties({name: value for name, value in settings.items() if name != "enable.auto.commit"})
     words = ["kafka-console-consumer", "--topic", spec.topic, *(["--max-messages", str(count)] if count else []), *properties]
-    return ClientCode(command_line(words, address), "\n".join([*_opening("Consumer", address, settings), *loop]))
+    return ClientCode(command_line(words, address), "\n".join([*_preamble("Consumer", address, settings), *loop]))
 
 
 def _write(values: Mapping[str, Any], address: str) -> ClientCode:
@@ -125,7 +125,7 @@ def _write(values: Mapping[str, Any], address: str) -> ClientCode:
         lines.append(f"producer.produce({topic!r}, {record.value!r}{options})")
     if count > LISTED_MAX:
         lines = [f"for _ in range({count}):", f"    {lines[0]}"]
-    python = "\n".join([*_opening("Producer", address, {"partitioner": "murmur2_random"}), *lines, "producer.flush()"])
+    python = "\n".join([*_preamble("Producer", address, {"partitioner": "murmur2_random"}), *lines, "producer.flush()"])
     if partition is not None or values["headers"] or values["tombstone"]:
         return ClientCode("", python)
     has_key = values["key"] is not None

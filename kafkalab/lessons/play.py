@@ -106,7 +106,7 @@ class LessonPlay:
         self._prepare(head.prepare)
         self._since = self._look(is_exact=True)
         self._deed_at_ms = time.time() * 1000
-        self._show(intro=fill(head.text, self._for_texts()))
+        self._show(intro=fill(head.text, self._text_context()))
         self._show_step(wait="", wait_ends_ms=None)
         self._begin(0)
 
@@ -144,7 +144,7 @@ class LessonPlay:
         """Perform the step's action for the learner ("Do it for me")."""
         if self.view.step.can_do:
             if not self.step.test:
-                self._start_deed()
+                self._start_action()
             self.attempt(self.step.do)
 
     def submit(self, edits: Mapping[str, str]) -> None:
@@ -153,7 +153,7 @@ class LessonPlay:
             return
         self._show(is_busy=True)
         if not self.step.test:
-            self._start_deed()
+            self._start_action()
         self._show_step(failure=())
         self.attempt([with_edits(command, edits, self.situation) for command in self.step.form])
         if not self.view.problem:
@@ -181,7 +181,7 @@ class LessonPlay:
             return
         self._since = self._look(is_exact=True)
         self._show_step(failure=())
-        self._start_deed()
+        self._start_action()
         self.attempt(self.step.test)
         self._look(is_exact=True)
         if not self.view.problem and self._is_met():
@@ -190,7 +190,7 @@ class LessonPlay:
             self._countdown = None
             reason = self.failure_reason()
             failure = self.step.failure if reason is None else reason.text
-            self._show_step(failure=fill(failure, self._for_texts()), wait="", wait_ends_ms=None)
+            self._show_step(failure=fill(failure, self._text_context()), wait="", wait_ends_ms=None)
 
     def next(self) -> None:
         """Advance past a completed or text-only step."""
@@ -257,7 +257,7 @@ class LessonPlay:
             self._look(is_exact=True)
             if step.do:
                 self._since = self._now
-        situation = self._for_texts()
+        situation = self._text_context()
         tools, python = equivalents(step.do, self.situation)
         self._show_step(
             phase=Phase.ASKING if step.question else Phase.WORKING,
@@ -266,7 +266,7 @@ class LessonPlay:
             page=tuple(word.fill(situation) for word in step.page),
             point=" ".join(word.fill(situation) for word in step.point),
             controls=self._lesson.controls_of(index),
-            prefill=None if self._lesson.is_task(index) else self._pointed_command(),
+            prefill=None if self._lesson.is_task(index) else self._highlighted_command(),
             form=form_view(step.form, self.situation),
             hints=tuple(fill(hint, situation) for hint in step.hints),
             question=fill(step.question, situation),
@@ -279,7 +279,7 @@ class LessonPlay:
             python=python if step.python is None else step.python.fill(situation),
         )
 
-    def _pointed_command(self) -> Call | None:
+    def _highlighted_command(self) -> Call | None:
         for order in self.step.do:
             if isinstance(order, CommandOrder) and order.words[:1] == self.step.point[:1]:
                 # Ignore the error, because the command may depend on the result of an earlier command that has not run yet.
@@ -301,7 +301,7 @@ class LessonPlay:
             is_done=True,
             failure=(),
             right=step.right if is_as_expected else None,
-            explanation=fill(step.explanation, self._for_texts()),
+            explanation=fill(step.explanation, self._text_context()),
             can_do=False,
             can_test=False,
             can_go_on=bool(step.explanation or step.question or step.has_replay),
@@ -313,7 +313,7 @@ class LessonPlay:
 
     # --- orders --------------------------------------------------------------------------------------------
 
-    def _start_deed(self) -> None:
+    def _start_action(self) -> None:
         self._deed_at_ms, self._is_manual_action = time.time() * 1000, False
         if self.step.button:
             self._countdown = self.step.countdown
@@ -321,7 +321,7 @@ class LessonPlay:
 
     def _prepare(self, orders: Sequence[LessonOrder]) -> None:
         for order in orders:
-            self._give(order)
+            self._execute(order)
 
     def attempt(self, orders: Sequence[LessonOrder]) -> None:
         """Run all commands, continuing after a failure.
@@ -333,12 +333,12 @@ class LessonPlay:
         problem = ""
         for order in orders:
             try:
-                self._give(order)
+                self._execute(order)
             except HostError as e:
                 problem = problem or str(e)
         self._show(is_busy=False, problem=problem)
 
-    def _give(self, order: LessonOrder) -> None:
+    def _execute(self, order: LessonOrder) -> None:
         match order:
             case RememberOrder(name, reading):
                 self._look(is_exact=True)
@@ -386,7 +386,7 @@ class LessonPlay:
             self._show_step(wait=plain(fill(countdown.reason, self.situation)), wait_ends_ms=(time.time() + countdown.seconds) * 1000)
         return self._now
 
-    def _for_texts(self) -> Situation:
+    def _text_context(self) -> Situation:
         return self.situation._replace(missing=self.missing)
 
     def _show_step(self, *, phase: Phase | None = None, **changes: Any) -> None:

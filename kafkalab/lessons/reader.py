@@ -177,7 +177,7 @@ def _read_word(text: str, valid: Collection[str]) -> str:
     return text
 
 
-def _read_switch(text: str) -> bool:
+def _read_bool(text: str) -> bool:
     return _read_word(text, ("yes", "no")) == "yes"
 
 
@@ -280,7 +280,7 @@ class SectionReader:
     def options(self) -> ClusterOptions:
         """The cluster options specified in the header."""
         brokers = self.value("brokers", lambda text: _read_count(text, NODES_MAX), 1)
-        is_combined = self.value("combined", _read_switch, False)
+        is_combined = self.value("combined", _read_bool, False)
         options = ClusterOptions(
             control=None,
             brokers=brokers,
@@ -303,13 +303,13 @@ class SectionReader:
         """Parse the section as a step. Its parts are parsed in execution order, so that a ``remember`` command defines a name before other
         commands use it.
         """
-        prepare = self._orders("prepare")
+        prepare = self._commands("prepare")
         text, hints, question = self._draft(self._words.body), self._passages("Hint"), self._passage("Question")
         choices, button = tuple(self._draft([choice]) for choice in self._words.choices), self._passage("Button")
-        page, point = self._sight("page", check_page), self._sight("point", check_control)
+        page, point = self._view_target("page", check_page), self._view_target("point", check_control)
         tools, python = self._snippet("sh"), self._snippet("python")
         form = self.values("form", self._form)
-        do, test = self._orders("do"), self._orders("test")
+        do, test = self._commands("do"), self._commands("test")
         failures = self._passages("Failed")
         return LessonStep(
             id=self._section.id,
@@ -328,7 +328,7 @@ class SectionReader:
             steady_s=self.value("steady", read_seconds, 0.0),
             countdown=self.value("countdown", self._countdown, None),
             surprises=tuple(map(Surprise, self.values("unexpected", self._condition), self._passages("Unexpected"))),
-            has_replay=self.value("replay", _read_switch, False),
+            has_replay=self.value("replay", _read_bool, False),
             hints=hints,
             question=question,
             choices=choices,
@@ -337,13 +337,13 @@ class SectionReader:
             failure=failures[-1] if test else (),
             failure_reasons=tuple(map(Surprise, self.values("failed", self._condition), failures)),
             wrong_solutions=self._wrong_solutions(),
-            alternatives=self.values("also", self._order_sequence),
+            alternatives=self.values("also", self._command_sequence),
             explanation=self._passage("Then"),
             tools=tools,
             python=python,
         )
 
-    def _orders(self, key: str) -> tuple[LessonOrder, ...]:
+    def _commands(self, key: str) -> tuple[LessonOrder, ...]:
         return self.values(key, lambda text: read_order(text, self._names, on_zookeeper=self._on_zookeeper))
 
     def _form(self, text: str) -> CommandOrder:
@@ -352,7 +352,7 @@ class SectionReader:
             return command
         raise ValueError(translatable("Expected syntax: {usage}").format(usage="form: COMMAND [KEY=VALUE…]"))
 
-    def _order_sequence(self, text: str) -> tuple[LessonOrder, ...]:
+    def _command_sequence(self, text: str) -> tuple[LessonOrder, ...]:
         # Only the lesson checker runs these commands. Use a copy of the names, so that the rest of the lesson cannot depend on a name that
         # these commands define with ``remember``.
         names = set(self._names)
@@ -366,13 +366,13 @@ class SectionReader:
         for line, key, text in self._section.entries:
             with at_line(self._path, line):
                 if key == "wrong":
-                    solutions.append(WrongSolution(line, read_typed(text, self._order_sequence)))
+                    solutions.append(WrongSolution(line, read_typed(text, self._command_sequence)))
                 elif key == "undo" and previous_key != "wrong":
                     raise ValueError(translatable("Put 'undo:' directly after the 'wrong:' line that it reverts."))
                 elif key == "undo" and text == _START_AGAIN:
                     solutions[-1] = solutions[-1]._replace(needs_restart=True)
                 elif key == "undo":
-                    solutions[-1] = solutions[-1]._replace(undo=read_typed(text, self._order_sequence))
+                    solutions[-1] = solutions[-1]._replace(undo=read_typed(text, self._command_sequence))
             previous_key = key
         return tuple(solutions)
 
@@ -383,7 +383,7 @@ class SectionReader:
         seconds, has_condition, condition = text.partition(" after ")
         return Countdown(read_seconds(seconds.strip()), self._condition(condition) if has_condition else None, self._passage("Wait"))
 
-    def _sight(self, key: str, check: Callable[[str], None]) -> tuple[Phrase, ...]:
+    def _view_target(self, key: str, check: Callable[[str], None]) -> tuple[Phrase, ...]:
         def read(text: str) -> tuple[Phrase, ...]:
             words = read_words(text, self._names)
             check(" ".join(word.example for word in words))

@@ -40,19 +40,19 @@ class LessonRun:
         self._thread.start()
 
     def answer(self, choice: int) -> None:
-        self._wish(lambda play: play.answer(choice))
+        self._enqueue_action(lambda play: play.answer(choice))
 
     def do_it(self) -> None:
-        self._wish(LessonPlay.do_it)
+        self._enqueue_action(LessonPlay.do_it)
 
     def submit(self, edits: Mapping[str, str]) -> None:
-        self._wish(lambda play: play.submit(edits))
+        self._enqueue_action(lambda play: play.submit(edits))
 
     def test(self) -> None:
-        self._wish(LessonPlay.test)
+        self._enqueue_action(LessonPlay.test)
 
     def next(self) -> None:
-        self._wish(LessonPlay.next)
+        self._enqueue_action(LessonPlay.next)
 
     def close(self) -> None:
         """Stop the lesson run. A command in progress is interrupted when the lesson's cluster and clients are closed."""
@@ -63,14 +63,14 @@ class LessonRun:
         if self._thread.is_alive():
             self._thread.join(timeout_s)
 
-    def _wish(self, wish: Wish) -> None:
+    def _enqueue_action(self, wish: Wish) -> None:
         # Ignore this action if another action is running or queued, so that a double click does not run the commands twice.
         if not self.view.is_busy and self._pending_actions.empty():
             self._pending_actions.put((self.view.index, wish))
 
     def _work(self) -> None:
         try:
-            with closing(LessonPlay(self._lesson, self._stage, self._take, self._ending)) as play:
+            with closing(LessonPlay(self._lesson, self._stage, self._set_view, self._ending)) as play:
                 play.set_up()
                 while play.view.phase is not Phase.FINISHED and not self._ending.is_set():
                     play.poll()
@@ -81,15 +81,15 @@ class LessonRun:
         except LessonEnded:
             pass
         except HostError as e:
-            self._break(str(e))
+            self._fail(str(e))
         except Exception:
             _log.exception("the lesson %s has failed", self._lesson.id)
-            self._break(translatable("An internal error occurred in this lesson. See the KafkaLab log for details."))
+            self._fail(translatable("An internal error occurred in this lesson. See the KafkaLab log for details."))
 
-    def _break(self, problem: str) -> None:
-        self._take(replace(self.view, phase=Phase.BROKEN, is_busy=False, problem=problem))
+    def _fail(self, problem: str) -> None:
+        self._set_view(replace(self.view, phase=Phase.BROKEN, is_busy=False, problem=problem))
 
-    def _take(self, view: LessonView) -> None:
+    def _set_view(self, view: LessonView) -> None:
         self.view = view
         if not self._ending.is_set():
             self._on_change(view)

@@ -30,7 +30,7 @@ def check_quotes(order: str) -> None:
     :raises ValueError: if a word starts with a curly quote, which would become part of its value.
     """
     if found := _OPENING_QUOTE.search(_QUOTED.sub("_", order)):
-        raise _replaced(found[1])
+        raise _typographic_error(found[1])
 
 
 def read_typed(text: str, read: Callable[[str], T]) -> T:
@@ -45,9 +45,9 @@ def read_typed(text: str, read: Callable[[str], T]) -> T:
             read(text.translate(str.maketrans(_TYPED)))
         except ValueError:
             raise e from None
-        raise _replaced(next(character for character in text if character in _TYPED)) from None
+        raise _typographic_error(next(character for character in text if character in _TYPED)) from None
 
 
-def _replaced(character: str) -> ValueError:
+def _typographic_error(character: str) -> ValueError:
     text = translatable("Replace the typographic character {character} with {typed}.")
     return ValueError(text.format(typed=_TYPED[character], character=character))

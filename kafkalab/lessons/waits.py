@@ -38,11 +38,11 @@ def _long_wait(lesson: Lesson, step: LessonStep) -> str:
     if step.button and step.steady_s + _longest_s(step.test or step.do) > PATIENCE_S:
         return f"its {'trial' if step.test else 'button'} may wait for over {PATIENCE_S} s"
     long_session = next((name for name in _SESSIONS if int(lesson.options.config.get(name, 0)) > PATIENCE_S * 1000), None)
-    if long_session and _gives(step.do, _SILENT_ENDS) and _awaits(step, _AFTER_FENCING):
+    if long_session and _has_command(step.do, _SILENT_ENDS) and _awaits(step, _AFTER_FENCING):
         return f"it waits for {long_session}, which is over {PATIENCE_S} s"
-    if _gives(step.do, ["crash-program"]) and _awaits(step, _AFTER_EVICTION):
+    if _has_command(step.do, ["crash-program"]) and _awaits(step, _AFTER_EVICTION):
         return "it waits for a crashed consumer's session to expire"
-    if _gives(step.do, [*KINDS_BY_VERB, "restart-java"]):
+    if _has_command(step.do, [*KINDS_BY_VERB, "restart-java"]):
         return "it waits for a Java process to start"
     return ""
 
@@ -51,7 +51,7 @@ def _longest_s(orders: Sequence[LessonOrder]) -> float:
     return sum(order.at_most_s or math.inf for order in orders if isinstance(order, WaitOrder))
 
 
-def _gives(orders: Sequence[LessonOrder], verbs: Collection[str]) -> bool:
+def _has_command(orders: Sequence[LessonOrder], verbs: Collection[str]) -> bool:
     return any(isinstance(order, CommandOrder) and str(order.words[0]) in verbs for order in orders)
 
 

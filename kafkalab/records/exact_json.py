@@ -74,7 +74,7 @@ class _ConstantError(Exception):
     pass
 
 
-def _refuse_constant(name: str) -> None:
+def _reject_constant(name: str) -> None:
     raise _ConstantError(name)
 
 
@@ -85,7 +85,7 @@ def _integer(spelling: str) -> int | Number:
 # A custom integer parser makes JSON parsing several times slower, so it is used only when the text may need it.
 _DECODERS: Final = {
     (has_negative_zero, allow_nan): json.JSONDecoder(
-        parse_float=Number, parse_int=_integer if has_negative_zero else None, parse_constant=None if allow_nan else _refuse_constant
+        parse_float=Number, parse_int=_integer if has_negative_zero else None, parse_constant=None if allow_nan else _reject_constant
     )
     for has_negative_zero in (False, True)
     for allow_nan in (False, True)
@@ -114,7 +114,7 @@ def read_json_at(text: str, position: int, *, allow_nan: bool = True) -> tuple[A
 
 
 def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int]:
-    position = _after_blanks(text, position)
+    position = _skip_whitespace(text, position)
     try:
         data, end = decoder.raw_decode(text, position)
     except json.JSONDecodeError as error:
@@ -126,10 +126,10 @@ def _read(text: str, position: int, decoder: json.JSONDecoder) -> tuple[Any, int
         raise JsonError(text, position, translatable("the JSON is nested too deeply")) from None
     except (ValueError, ArithmeticError):
         raise JsonError(text, position, translatable("a number has too many digits")) from None
-    return data, _after_blanks(text, end)
+    return data, _skip_whitespace(text, end)
 
 
-def _after_blanks(text: str, position: int) -> int:
+def _skip_whitespace(text: str, position: int) -> int:
     blanks = _BLANKS.match(text, position)
     return blanks.end() if blanks else position
 

@@ -72,7 +72,7 @@ class Request:
             fields = msgspec.json.decode(self.body, type=Json)
         except (msgspec.MsgspecError, ValueError, RecursionError) as e:
             raise RegistryError(HTTPStatus.BAD_REQUEST, f"The request body must be a JSON object: {e}") from None
-        if _is_deeper(fields, DEPTH_MAX):
+        if _exceeds_depth(fields, DEPTH_MAX):
             raise RegistryError(HTTPStatus.BAD_REQUEST, "The request body is nested too deeply.")
         return without_nulls(fields)
 
@@ -102,7 +102,7 @@ def parse_integer(text: str) -> int | None:
     return int(text) if _INTEGER.fullmatch(text) else None
 
 
-def _is_deeper(value: object, depth: int) -> bool:
+def _exceeds_depth(value: object, depth: int) -> bool:
     if not isinstance(value, dict | list):
         return False
-    return depth == 0 or any(_is_deeper(child, depth - 1) for child in (value.values() if isinstance(value, dict) else value))
+    return depth == 0 or any(_exceeds_depth(child, depth - 1) for child in (value.values() if isinstance(value, dict) else value))

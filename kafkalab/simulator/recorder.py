@@ -71,7 +71,7 @@ class _Host:
         self.hub = TelemetryHub()
         self._world = world
         self._faults: dict[LevelKey, Level | None] = {}
-        world.sink.watchers.append(self._heard)
+        world.sink.watchers.append(self._on_event)
         world.sink.level_watchers.append(self.hub.level)
 
     def now_ms(self) -> float:
@@ -90,7 +90,7 @@ class _Host:
                 self.hub.level(key, level)
         self._faults = faults
 
-    def _heard(self, event: Event) -> None:
+    def _on_event(self, event: Event) -> None:
         # Use the simulation's time, because the node's own clock may be wrong.
         self.hub.emit(replace(event, at_ms=self.now_ms()))
         if isinstance(event, NodeStopped | NodeKilled | NodeCrashed):

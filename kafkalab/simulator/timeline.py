@@ -60,7 +60,7 @@ def write_timeline(path: Path, outcomes: RunOutcomes, settings: RunSettings) -> 
         "episodes": [episode.as_json() for episode in outcomes.episodes],
         "notes": [{"time_ms": round(at_ms, 3), "what": what} for at_ms, what in outcomes.notes],
         "events": [
-            {"time_ms": round(timed.at_ms, 3), "event": type(timed.event).__name__, **_plain(dataclasses.asdict(timed.event))}
+            {"time_ms": round(timed.at_ms, 3), "event": type(timed.event).__name__, **_to_json(dataclasses.asdict(timed.event))}
             for timed in outcomes.events
         ],
     }
@@ -97,20 +97,20 @@ def read_timeline(path: Path) -> RecordedRun:
 def lines(timeline: RecordedRun) -> Iterator[str]:
     """Format the timeline as lines of text. Faults are interleaved with the events and marked with ``>``."""
     entries: list[tuple[float, int, str]] = [(at_ms, 0, f"> {what}") for at_ms, what in timeline.notes]
-    entries += [(at_ms, 1, _sentence(event)) for at_ms, event in timeline.events]
+    entries += [(at_ms, 1, _format_event(event)) for at_ms, event in timeline.events]
     for at_ms, _, what in sorted(entries, key=lambda entry: entry[:2]):
         yield f"{at_ms:12.3f} {what}"
     yield f"seed {timeline.seed}: {timeline.detail or 'no failure'}"
 
 
-def _sentence(event: Event) -> str:
+def _format_event(event: Event) -> str:
     fields = {key: value for key, value in dataclasses.asdict(event).items() if key not in ("at_ms", "node_id")}
     told = " ".join(f"{key}={value}" for key, value in fields.items() if value not in ("", None, ()))
     return f"  node {event.node_id} {type(event).__name__} {told}"
 
 
 def _event(entry: dict[str, Any]) -> Event:
-    fields = {key: _tuples(value) for key, value in entry.items() if key not in ("event", "time_ms")}
+    fields = {key: _to_tuples(value) for key, value in entry.items() if key not in ("event", "time_ms")}
     if entry["event"] == RebalanceStepped.__name__:
         fields["members"] = tuple(MemberStep(*member) for member in fields["members"])
         return RebalanceStepped(**fields)
@@ -121,16 +121,16 @@ def _event(entry: dict[str, Any]) -> Event:
     return kind(**fields)
 
 
-def _plain(value: Any) -> Any:
+def _to_json(value: Any) -> Any:
     """Convert a value to a JSON-serializable form."""
     if isinstance(value, dict):
-        return {str(key): _plain(item) for key, item in value.items()}
+        return {str(key): _to_json(item) for key, item in value.items()}
     if isinstance(value, (list, tuple, set, frozenset)):
-        return [_plain(item) for item in (sorted(value) if isinstance(value, (set, frozenset)) else value)]
+        return [_to_json(item) for item in (sorted(value) if isinstance(value, (set, frozenset)) else value)]
     if isinstance(value, (str, int, float, bool)) or value is None:
         return value
     return str(value) if isinstance(value, (uuid.UUID, Path)) else repr(value)
 
 
-def _tuples(value: Any) -> Any:
-    return tuple(map(_tuples, value)) if isinstance(value, list) else value
+def _to_tuples(value: Any) -> Any:
+    return tuple(map(_to_tuples, value)) if isinstance(value, list) else value

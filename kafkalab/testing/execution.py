@@ -38,7 +38,7 @@ class Execution:
         :raises HostError: when the cluster or the app does not start.
         :raises OSError: when the command cannot be started.
         """
-        with handle_signals(end_signals(), self._heard), closing(CommandCluster(self._options)) as cluster, ExitStack() as cleanup:
+        with handle_signals(end_signals(), self._on_signal), closing(CommandCluster(self._options)) as cluster, ExitStack() as cleanup:
             cluster.start()
             window = None
             if self._opens_app:
@@ -81,7 +81,7 @@ class Execution:
         heading = "summary" if summaries else "no application connected. Does the command read KAFKA_BOOTSTRAP_SERVERS?"
         return [f"kafkalab exec: {heading}", *application_lines(summaries, host.findings())]
 
-    def _heard(self, number: int) -> None:
+    def _on_signal(self, number: int) -> None:
         with self._lock:
             self._signals.append(number)
             if self._tree is None:

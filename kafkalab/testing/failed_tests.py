@@ -29,14 +29,14 @@ def leave_recording(lab: Lab, item: pytest.Item, call: pytest.CallInfo[None], fi
     # Omit the exception's message, which may quote records or passwords.
     failure = "" if call.excinfo is None else call.excinfo.typename
     try:
-        return [f"recording: {lab.save_failure(_folder(item.config) / f'{name}-{checksum:08x}{SUFFIX}', item.nodeid, failure)}"]
+        return [f"recording: {lab.save_failure(_recordings_dir(item.config) / f'{name}-{checksum:08x}{SUFFIX}', item.nodeid, failure)}"]
     except RecordingError as e:
         return [f"no recording: {e}"]
     except OSError as e:
         return [f"no recording: {e.filename} cannot be written: {e.strerror or e}."]
 
 
-def _folder(config: pytest.Config) -> Path:
+def _recordings_dir(config: pytest.Config) -> Path:
     if named := config.getini("kafkalab_recordings"):
         return Path(config.rootpath, named)
     # pytest's cache plugin may be disabled.

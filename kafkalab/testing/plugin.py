@@ -69,7 +69,7 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
     """A running Kafka cluster with a clean state for each test. Clients connect to ``kafkalab.bootstrap_servers``."""
     from kafkalab.testing.pool import discard, start_lab
 
-    with _explained():
+    with _reporting_option_errors():
         options = _ini_options(request.config)
         for marker in reversed(list(request.node.iter_markers("kafkalab"))):
             if marker.args:
@@ -87,7 +87,7 @@ def kafkalab(request: pytest.FixtureRequest, _kafkalab_pool: LabPool) -> Iterato
     else:
         request.addfinalizer(lambda: discard(lab) if is_fresh else _kafkalab_pool.give_back(options, lab))
     _show_if_requested(request.config, lab)
-    with _variables(request.config, lab), _noted("kafkalab", lab):
+    with _patch_environment(request.config, lab), _track_lab("kafkalab", lab):
         yield lab
 
 
@@ -96,11 +96,11 @@ def kafkalab_session(request: pytest.FixtureRequest) -> Iterator[Lab]:
     """A running Kafka cluster that keeps its address and data for the whole test session."""
     from kafkalab.testing.pool import discard, start_lab
 
-    with _explained():
+    with _reporting_option_errors():
         lab = start_lab(_ini_options(request.config), is_recorded=_is_recorded(request.config))
     request.addfinalizer(lambda: discard(lab))
     _show_if_requested(request.config, lab)
-    with _variables(request.config, lab), _noted("kafkalab_session", lab):
+    with _patch_environment(request.config, lab), _track_lab("kafkalab_session", lab):
         yield lab
 
 
@@ -140,7 +140,7 @@ def pytest_runtest_teardown(item: pytest.Item) -> None:
 
 def _show_if_requested(config: pytest.Config, lab: ReusableLab) -> None:
     if config.getoption("kafkalab_open") and lab.control_url:
-        with _explained():
+        with _reporting_option_errors():
             lab.show()
 
 
@@ -197,7 +197,7 @@ def _ini_options(config: pytest.Config) -> dict[str, Any]:
 
 
 @contextmanager
-def _noted(fixture: str, lab: Lab) -> Iterator[None]:
+def _track_lab(fixture: str, lab: Lab) -> Iterator[None]:
     _running[fixture] = lab
     try:
         yield
@@ -206,10 +206,10 @@ def _noted(fixture: str, lab: Lab) -> Iterator[None]:
 
 
 @contextmanager
-def _variables(config: pytest.Config, lab: Lab) -> Iterator[None]:
+def _patch_environment(config: pytest.Config, lab: Lab) -> Iterator[None]:
     from kafkalab.testing.environment import parse_variables, variables_of
 
-    with _explained():
+    with _reporting_option_errors():
         templates = parse_variables(config.getini("kafkalab_env"))
     with pytest.MonkeyPatch.context() as patch:
         for name, value in variables_of(lab, templates).items():
@@ -218,7 +218,7 @@ def _variables(config: pytest.Config, lab: Lab) -> Iterator[None]:
 
 
 @contextmanager
-def _explained() -> Iterator[None]:
+def _reporting_option_errors() -> Iterator[None]:
     """Report an invalid option in one line, without a traceback through the engine."""
     from kafkalab.engine.common.config import ConfigError
     from kafkalab.lab.errors import HostError

@@ -147,14 +147,14 @@ def _named_acls(call: ToolCall) -> dict[_Pattern, list[Acl]]:
 # --- actions -------------------------------------------------------------------------------------
 
 
-def _present(call: ToolCall, wanted: AclFilter) -> list[Acl]:
+def _existing_acls(call: ToolCall, wanted: AclFilter) -> list[Acl]:
     return describe_acls(call.client, wanted, node_id=call.client.retry(call.client.controller))
 
 
 def _list(call: ToolCall) -> None:
     filters = [AclFilter(*pattern) for pattern in _patterns(call)]
     principals = _principals(call, "principal")
-    acls = sorted({acl for acl_filter in filters or [AclFilter()] for acl in _present(call, acl_filter)})
+    acls = sorted({acl for acl_filter in filters or [AclFilter()] for acl in _existing_acls(call, acl_filter)})
     for principal in principals or [""]:
         if principal:
             call.layout(f"ACLs for principal `{principal}`")
@@ -163,7 +163,7 @@ def _list(call: ToolCall) -> None:
             for acl in own:
                 call.print(f"\t{_entry(acl)}", _data(acl), style="bad" if acl.permission_type is Permission.DENY else None)
             call.layout()
-    if not acls and any(_present(call, acl_filter._replace(pattern_type=PatternType.MATCH)) for acl_filter in filters):
+    if not acls and any(_existing_acls(call, acl_filter._replace(pattern_type=PatternType.MATCH)) for acl_filter in filters):
         call.hint("ACLs with other patterns also apply to this name. Show them with --resource-pattern-type match.")
 
 
@@ -173,7 +173,7 @@ def _add(call: ToolCall) -> None:
     for pattern, acls in _named_acls(call).items():
         if not acls:
             raise UsageError("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.")
-        present = set(_present(call, AclFilter(*pattern)))
+        present = set(_existing_acls(call, AclFilter(*pattern)))
         for acl in filter(present.__contains__, acls):
             call.layout(f"Acl (pattern={pattern}, entry={_entry(acl)}) already exists.", style=None)
         if new := [acl for acl in acls if acl not in present]:
@@ -183,10 +183,10 @@ def _add(call: ToolCall) -> None:
                 check(result.error_code, result.error_message)
         for acl in acls:
             call.data({**_data(acl), "added": acl not in present})
-            call.hint(_why_without_effect(acl))
+            call.hint(_no_effect_reason(acl))
 
 
-def _why_without_effect(acl: Acl) -> str | None:
+def _no_effect_reason(acl: Acl) -> str | None:
     if WILDCARD in acl.resource_name and (acl.resource_name != WILDCARD or acl.pattern_type is PatternType.PREFIXED):
         return "Only a literal * by itself is a wildcard. For a prefix, leave * out and add --resource-pattern-type prefixed."
     if acl.principal.lower().startswith("user:") and not acl.principal.startswith("User:"):
@@ -199,7 +199,7 @@ def _why_without_effect(acl: Acl) -> str | None:
 def _remove(call: ToolCall) -> None:
     for pattern, acls in _named_acls(call).items():
         what = f"remove ACLs: \n {_entries(acls)} from" if acls else "delete all ACLs for"
-        if not (call.has("force") or _confirms(call, f"Are you sure you want to {what} resource filter `{pattern}`? (y/n)")):
+        if not (call.has("force") or _confirm(call, f"Are you sure you want to {what} resource filter `{pattern}`? (y/n)")):
             continue
         body: DeleteAclsRequest.Body = {
             "filters": [filter_body(acl_filter) for acl_filter in [AclFilter(*acl) for acl in acls] or [AclFilter(*pattern)]]
@@ -216,7 +216,7 @@ def _remove(call: ToolCall) -> None:
             call.hint(f"No ACL for {pattern.name} matched. The pattern type, principal, host and operation must match the --list output.")
 
 
-def _confirms(call: ToolCall, question: str) -> bool:
+def _confirm(call: ToolCall, question: str) -> bool:
     call.print(question)
     if not (answer := call.terminal.read_line()):
         raise ToolError("No input was received at the confirmation prompt.", hint="In a script, add --force.")

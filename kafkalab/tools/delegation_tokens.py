@@ -47,9 +47,9 @@ def _run(call: ToolCall) -> None:
     elif action == "describe":
         _describe(call)
     elif action == "renew":
-        _move_expiry(call, action, ApiKey.RENEW_DELEGATION_TOKEN, "renew_period")
+        _update_expiry(call, action, ApiKey.RENEW_DELEGATION_TOKEN, "renew_period")
     else:
-        _move_expiry(call, action, ApiKey.EXPIRE_DELEGATION_TOKEN, "expiry_time_period")
+        _update_expiry(call, action, ApiKey.EXPIRE_DELEGATION_TOKEN, "expiry_time_period")
 
 
 def _principals(call: ToolCall, option: str) -> tuple[list[str], list[CreateDelegationTokenRequest.Renewer.Body]]:
@@ -90,7 +90,7 @@ def _describe(call: ToolCall) -> None:
         _print_token(call, token, [f"{renewer.principal_type}:{renewer.principal_name}" for renewer in token.renewers])
 
 
-def _move_expiry(call: ToolCall, action: str, api_key: Api, field: str) -> None:
+def _update_expiry(call: ToolCall, action: str, api_key: Api, field: str) -> None:
     client, text, period_ms = call.client, call.text("hmac", ""), call.number(_NEEDED[action][1], bits=64)
     call.layout(f"Calling {action} token operation with hmac :{text} , {action}-time-period :{period_ms}", style=None)
     try:

@@ -29,7 +29,7 @@ def _read_offsets(path: str) -> dict[TopicPartition, int]:
     return dict(entries)
 
 
-def _cause(client: KafkaClient, partition: TopicPartition, error: ToolError) -> str | None:
+def _error_hint(client: KafkaClient, partition: TopicPartition, error: ToolError) -> str | None:
     if error.error is Errors.POLICY_VIOLATION:
         return f"Records of {partition.topic} can only be deleted while its cleanup.policy includes delete."
     if error.error is Errors.INVALID_TOPIC_EXCEPTION and partition.topic in INTERNAL_TOPICS:
@@ -52,7 +52,7 @@ def _run(call: ToolCall) -> int:
         else:
             error = as_tool_error(failures[partition])
             call.print(f"partition: {partition}\terror: {error.java_text}", partition._asdict() | error_data(error), style="bad")
-            call.hint(_cause(call.client, partition, error))
+            call.hint(_error_hint(call.client, partition, error))
     return lenient_status(call, failures)
 
 

@@ -39,7 +39,7 @@ def _describe(call: ToolCall) -> None:
         )
 
 
-def _wanted_levels(call: ToolCall) -> dict[str, int]:
+def _requested_levels(call: ToolCall) -> dict[str, int]:
     if (release := call.text("release-version")) is not None:
         if call.has("metadata", "feature"):
             raise ToolError("Can not specify `release-version` with other feature flags.")
@@ -88,7 +88,7 @@ def _send_update(call: ToolCall, levels: Mapping[str, int]) -> dict[str, ToolErr
 
 
 def _update(call: ToolCall) -> None:
-    verb, is_dry, levels = call.subcommand, call.has("dry-run"), _wanted_levels(call)
+    verb, is_dry, levels = call.subcommand, call.has("dry-run"), _requested_levels(call)
     failures = _send_update(call, levels)
     for name, level in sorted(levels.items()):
         target, data = "" if verb == "disable" else f" to {level}", {"feature": name, "level": level, "dry_run": is_dry}

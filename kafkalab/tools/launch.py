@@ -37,7 +37,7 @@ def run(name: str, words: Sequence[str], program: str | None = None) -> int:
                 call.print(f"{KAFKA_VERSION} (KafkaLab {__version__})", {"version": KAFKA_VERSION, "kafkalab": __version__})
                 return 0
             if call.words and not (tool.argparse or command.takes_words):
-                call.hint(_stray_words(call.words))
+                call.hint(_extra_arguments_warning(call.words))
             check_complete(tool, command, call)
             if tool.shows_progress:
                 call.terminal.start_progress()
@@ -78,7 +78,7 @@ def _drop_unwritable_output() -> None:
             os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
 
 
-def _stray_words(words: Sequence[str]) -> str:
+def _extra_arguments_warning(words: Sequence[str]) -> str:
     # Do not print the unexpected arguments, because they may include part of a password that contains a space.
     if any(word.startswith(("–", "—", "−")) for word in words):
         return "An option starts with a typographic dash and is ignored. Replace the dash with two hyphens."

@@ -69,7 +69,7 @@ def _elect(call: ToolCall, kind: str, partitions: list[TopicPartition] | None) -
     return {partition: results[partition] for partition in partition_order(results)}
 
 
-def _cause(client: KafkaClient, partition: TopicPartition, error: ToolError) -> str | None:
+def _error_hint(client: KafkaClient, partition: TopicPartition, error: ToolError) -> str | None:
     if error.error is Errors.PREFERRED_LEADER_NOT_AVAILABLE:
         with suppress(ClientError):
             state = client.partition(partition)
@@ -111,7 +111,7 @@ def _print_results(call: ToolCall, kind: str, results: Mapping[TopicPartition, A
         error = refusal(results[partition].error_code, results[partition].error_message)
         data = {**partition._asdict(), "elected": False, **error_data(error)}
         call.print(f"Error completing leader election ({kind}) for partition: {partition}: {error.java_text}", data, style="bad")
-        call.hint(_cause(call.client, partition, error))
+        call.hint(_error_hint(call.client, partition, error))
     if failed:
         raise ToolError(f"{len(failed)} replica(s) could not be elected")
 

@@ -123,25 +123,25 @@ def _print_replication(call: ToolCall, quorum: DescribeQuorumResponse.Partition,
     call.table(header, rows, separator="\t", end="\t")
 
 
-def _wrong_file(reason: str) -> ToolError:
+def _invalid_config_error(reason: str) -> ToolError:
     hint = "For add-controller, --command-config is the properties file with which the new controller runs."
     return ToolError(f"{reason}. Is this a valid controller configuration file?", hint=hint)
 
 
 def _node_id(settings: Mapping[str, str]) -> int:
     if "node.id" not in settings:
-        raise _wrong_file("node.id not found in configuration file")
+        raise _invalid_config_error("node.id not found in configuration file")
     if (node_id := parse_int(settings["node.id"].strip())) < 0:
-        raise _wrong_file("node.id was negative in configuration file")
+        raise _invalid_config_error("node.id was negative in configuration file")
     if "controller" not in settings.get("process.roles", ""):
-        raise _wrong_file("process.roles did not contain 'controller' in configuration file")
+        raise _invalid_config_error("process.roles did not contain 'controller' in configuration file")
     return node_id
 
 
 def _directory_id(settings: Mapping[str, str]) -> uuid.UUID:
     directory = settings.get("metadata.log.dir", settings.get("log.dirs", "").split(",")[0]).strip()
     if not directory:
-        raise _wrong_file("Neither metadata.log.dir nor log.dirs were found")
+        raise _invalid_config_error("Neither metadata.log.dir nor log.dirs were found")
     try:
         return uuid_from_text(load_properties(str(Path(directory, "meta.properties"))).get("directory.id", "").strip())
     except ToolError as e:
@@ -158,7 +158,7 @@ def _listeners(settings: Mapping[str, str]) -> list[dict[str, Any]]:
             raise ToolError(f"Unable to parse {text} to a broker endpoint", hint="Write NAME://host:port.")
         listeners[match[1].upper()] = {"name": match[1].upper(), "host": match[2] or "localhost", "port": int(match[3])}
     if "controller.listener.names" not in settings:
-        raise _wrong_file("controller.listener.names was not found")
+        raise _invalid_config_error("controller.listener.names was not found")
     try:
         return [listeners[name.strip().upper()] for name in split(settings["controller.listener.names"])]
     except KeyError as e:

@@ -172,7 +172,7 @@ class _Meter:
 
     def delivered(self, period: _Period, sent_at: float, error: KafkaError | None, message: Any) -> None:
         if error is not None:
-            self._note_failure(error)
+            self._record_failure(error)
             return
         now, window, size = time.perf_counter(), self._window, len(message)
         latency_ms = round((now - sent_at) * 1000)
@@ -206,7 +206,7 @@ class _Meter:
         self._call.print(line.format(*figures.values()), {"period": "interval", **figures})
         sys.stdout.flush()
 
-    def _note_failure(self, error: KafkaError) -> None:
+    def _record_failure(self, error: KafkaError) -> None:
         if error.code() not in self._failures:
             self._call.warn((failure := failure_of(error)).java_text)
             self._call.hint(failure.hint)

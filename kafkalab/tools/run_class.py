@@ -71,7 +71,7 @@ def _run_class(call: ToolCall) -> int:
     simple_name = class_name.rpartition(".")[2]
     tool = CLASSES.get(simple_name) if class_name.startswith(_PACKAGES) or class_name == simple_name else None
     if tool is None:
-        raise ToolError(f"Error: Could not find or load main class {class_name}", hint=_why_not(simple_name))
+        raise ToolError(f"Error: Could not find or load main class {class_name}", hint=_unsupported_class_hint(simple_name))
     if call.has("daemon") and not tool.endswith("server-start") and not tool.startswith("connect-"):
         raise UsageError("Only servers, Connect workers and the Streams examples run with -daemon.")
     if tool.startswith("connect-"):
@@ -79,7 +79,7 @@ def _run_class(call: ToolCall) -> int:
     return launch.run(tool, [*(f"--{name}" for name in call.which("daemon", "json")), *words])
 
 
-def _why_not(simple_name: str) -> str:
+def _unsupported_class_hint(simple_name: str) -> str:
     if simple_name in _SUCCESSORS:
         return f"Kafka has removed this tool. Use {_SUCCESSORS[simple_name]}."
     near = did_you_mean(simple_name, CLASSES) if simple_name not in CLASSES else None

@@ -49,7 +49,7 @@ _CAUSES: Final[Mapping[Errors | None, str]] = {
 
 
 @contextmanager
-def _trying_to(call: ToolCall, action: str, partition: TopicPartition | None = None) -> Iterator[None]:
+def _wrap_errors(call: ToolCall, action: str, partition: TopicPartition | None = None) -> Iterator[None]:
     try:
         yield
     except ClientError as e:
@@ -80,7 +80,7 @@ def _broker(call: ToolCall) -> int | None:
 
 def _list(call: ToolCall) -> None:
     duration_ms, pattern = call.number("duration-filter", -1, bits=64), call.text("transactional-id-pattern") or None
-    with _trying_to(call, "list transactions"):
+    with _wrap_errors(call, "list transactions"):
         if duration_ms >= 0:
             require_version(call, ApiKey.LIST_TRANSACTIONS, 1, "--duration-filter")
         if pattern:
@@ -94,7 +94,7 @@ def _list(call: ToolCall) -> None:
 
 def _describe(call: ToolCall) -> None:
     name = call.text("transactional-id", "")
-    with _trying_to(call, f"describe transaction state of transactional-id `{name}`"):
+    with _wrap_errors(call, f"describe transaction state of transactional-id `{name}`"):
         transaction = describe_transaction(call.client, name)
     start_ms = known(transaction.transaction_start_time)
     row = {
@@ -117,7 +117,7 @@ def _identity(producer: Any) -> tuple[int, int, int]:
 
 def _describe_producers(call: ToolCall) -> None:
     partition, broker = _partition(call), _broker(call)
-    with _trying_to(
+    with _wrap_errors(
         call, f"describe producers for partition {partition} on {'leader' if broker is None else f'broker {broker}'}", partition
     ):
         producers = describe_producers(call.client, [partition], broker)
@@ -130,7 +130,7 @@ def _describe_producers(call: ToolCall) -> None:
 
 def _producer_to_abort(call: ToolCall, partition: TopicPartition) -> tuple[int, int, int]:
     if (offset := call.number("start-offset", bits=64)) is not None:
-        with _trying_to(call, f"validate producer state for partition {partition}", partition):
+        with _wrap_errors(call, f"validate producer state for partition {partition}", partition):
             producers = describe_producers(call.client, [partition])
         by_start = {producer.current_txn_start_offset: producer for _, producer in producers if producer.current_txn_start_offset >= 0}
         if offset in by_start:
@@ -151,7 +151,7 @@ def _producer_to_abort(call: ToolCall, partition: TopicPartition) -> tuple[int, 
 def _abort(call: ToolCall) -> None:
     partition = _partition(call)
     producer_id, epoch, coordinator_epoch = _producer_to_abort(call, partition)
-    with _trying_to(call, f"abort transaction of producer {producer_id} with epoch {epoch} in {partition}", partition):
+    with _wrap_errors(call, f"abort transaction of producer {producer_id} with epoch {epoch} in {partition}", partition):
         # Use 0 if the coordinator epoch is -1, which means that no transaction marker for this producer has been written to the partition
         # yet.
         write_abort_marker(call.client, partition, producer_id, epoch, max(0, coordinator_epoch))
@@ -165,7 +165,7 @@ def _find_hanging(call: ToolCall) -> None:
         raise ToolError("The --partition argument requires --topic to be provided")
     minutes, topic, broker = call.number("max-transaction-timeout", 15), call.text("topic"), _broker(call)
     only = _partition(call) if call.has("partition") else None
-    with _trying_to(call, "find hanging transactions", only):
+    with _wrap_errors(call, "find hanging transactions", only):
         states = partitions_in_topics(call.client, None) if topic is None else require_topics(call.client, [topic])
         partitions = [only] if only else [partition for partition, state in states.items() if broker in (None, *state.replicas)]
         producers = describe_producers(call.client, partitions, broker) if partitions else []
@@ -197,7 +197,7 @@ def _find_hanging(call: ToolCall) -> None:
 
 def _terminate(call: ToolCall) -> None:
     name = call.text("transactionalId", "")
-    with _trying_to(call, f"force terminate transactionalId `{name}`"):
+    with _wrap_errors(call, f"force terminate transactionalId `{name}`"):
         fence_producer(call.client, name)
     call.data({"transactional_id": name})
 

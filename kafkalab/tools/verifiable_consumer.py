@@ -61,7 +61,7 @@ class _Verifier:
         self._topic = call.text("topic", "")
         self._is_verbose, self._commits = call.has("verbose"), not call.has("enable-autocommit")
         self._batch: list[Any] = []
-        receiver.on_assigned = lambda partitions: print_event("partitions_assigned", partitions=_named(partitions))
+        receiver.on_assigned = lambda partitions: print_event("partitions_assigned", partitions=_partitions_json(partitions))
         receiver.on_revoked = self._revoked
 
     def consume(self, limit: int, batch_max: int) -> None:
@@ -79,7 +79,7 @@ class _Verifier:
     def _revoked(self, partitions: list[TopicPartition]) -> None:
         self._finish_batch()
         if partitions:
-            print_event("partitions_revoked", partitions=_named(partitions))
+            print_event("partitions_revoked", partitions=_partitions_json(partitions))
 
     def _finish_batch(self) -> None:
         batch, self._batch = self._batch, []
@@ -110,7 +110,7 @@ class _Verifier:
         print_event("offsets_committed", offsets=offsets, **({} if error is None else {"error": error.str()}), success=error is None)
 
 
-def _named(partitions: Iterable[TopicPartition]) -> list[dict[str, object]]:
+def _partitions_json(partitions: Iterable[TopicPartition]) -> list[dict[str, object]]:
     return [{"topic": partition.topic, "partition": partition.partition} for partition in partitions]
 
 

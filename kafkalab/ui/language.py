@@ -71,11 +71,11 @@ def tr(text: str, meaning: str = "") -> str:
     if isinstance(text, TermedText):
         return text
     translated = _translated(text, meaning or (text.meaning if isinstance(text, Translatable) else ""))
-    return _marked(text, translated) or translated
+    return _mark_terms(text, translated) or translated
 
 
 @lru_cache(maxsize=MARKED_KEPT_MAX)
-def _marked(english: str, translated: str) -> TermedText | None:
+def _mark_terms(english: str, translated: str) -> TermedText | None:
     text = with_terms(english, translated, _language)
     return text if isinstance(text, TermedText) else None
 
@@ -94,7 +94,7 @@ def trn(singular: str, plural: str, n: int, /, **values: object) -> str:
         template = singular if n == 1 else plural
     else:
         template = forms[min(LANGUAGES[_language].plural_form(n), len(forms) - 1)]
-    return (_marked(plural if forms else template, template) or template).format(n=f"{n:,}", **values)
+    return (_mark_terms(plural if forms else template, template) or template).format(n=f"{n:,}", **values)
 
 
 def tr_message(message: str) -> str:
@@ -135,7 +135,7 @@ def use_language(code: str) -> None:
     global _language
     _language = code
     _forms.clear()
-    _marked.cache_clear()
+    _mark_terms.cache_clear()
     if (folder := resources_dir()) is not None:
         for path in sorted((folder / "translations").glob(f"*_{code}.ts")):
             _load(path)

@@ -127,11 +127,11 @@ class MainWindow(QMainWindow):
         self._slow.timeout.connect(self._refresh_slowly)
         self._tick = QTimer(self)
         self._tick.setInterval(TICK_MS)
-        self._tick.timeout.connect(self._each_second)
+        self._tick.timeout.connect(self._on_second_tick)
         self._tick.timeout.connect(preload_next)
         self._tick.start()
 
-        context.player.played.connect(self._show_played)
+        context.player.played.connect(self._show_replay_changes)
         context.menu_requested.connect(self.show_context_menu)
         context.explanation_requested.connect(self.explain)
         context.painted.connect(self._meter.add_paint)
@@ -181,7 +181,7 @@ class MainWindow(QMainWindow):
     def _build_bars(self) -> None:
         self.top_bar.link_clicked.connect(self.show_link)
         self.top_bar.palette_requested.connect(self.open_palette)
-        self.top_bar.connect_requested.connect(self._offer_connecting)
+        self.top_bar.connect_requested.connect(self._open_connect_dialog)
         self.strip = TimeStrip(self.context, self.registry["view.timeline"])
         Navigation(self.context, self.docks, self.strip).add_page_actions()
         self.menus = MenuBar(self.registry, self.layouts.menu)
@@ -196,7 +196,7 @@ class MainWindow(QMainWindow):
         self.statusBar().setSizeGripEnabled(False)
         self.statusBar().addPermanentWidget(self.strip, 1)
 
-    def _offer_connecting(self) -> None:
+    def _open_connect_dialog(self) -> None:
         action = self.registry["clients.connect"]
         if action.isEnabled():
             action.trigger()
@@ -235,12 +235,12 @@ class MainWindow(QMainWindow):
     def apply(self, changes: ChangeSet) -> None:
         """Display the changes to the live model. If the user has rewound to an earlier time, only the timeline is updated."""
         self.timeline.apply(changes)
-        self.history.is_in_background = is_out_of_sight = self._is_out_of_sight()
+        self.history.is_in_background = is_out_of_sight = self._is_fully_minimized()
         can_wait_for_restore = changes.parts <= _TRAFFIC_PARTS and is_out_of_sight
         if not self.context.is_past and not can_wait_for_restore:
             self._show(changes)
 
-    def _is_out_of_sight(self) -> bool:
+    def _is_fully_minimized(self) -> bool:
         """Whether the window is minimized and none of its dialogs or floating docks are visible."""
         return self.isMinimized() and not any(child.parent() is not None and child.isVisible() for child in QApplication.topLevelWidgets())
 
@@ -250,7 +250,7 @@ class MainWindow(QMainWindow):
         if isinstance(event, QWindowStateChangeEvent) and event.oldState() & Qt.WindowState.WindowMinimized:
             self._show(replace(self.cluster.jump(), is_jump=False))
 
-    def _show_played(self, changes: ChangeSet) -> None:
+    def _show_replay_changes(self, changes: ChangeSet) -> None:
         player = self.context.player
         self.timeline.show_moment(player.at_ms if player.is_past else None)
         self.past_bar.refresh()
@@ -308,8 +308,8 @@ class MainWindow(QMainWindow):
             if self._is_closing:
                 self._closing_overlay.refresh()
 
-    def _each_second(self) -> None:
-        if not self._is_out_of_sight():
+    def _on_second_tick(self) -> None:
+        if not self._is_fully_minimized():
             self.past_bar.refresh()
             self._slow.stop()
             self._refresh_slowly(is_tick=True)

@@ -86,7 +86,7 @@ class TermedText(str):
     def format(self, /, *args: object, **values: object) -> str:
         kind = self.kind
         spans = [span.moved(len(kind(self[: span.start]).format(*args, **values)) - span.start) for span in self.spans]
-        return _termed(kind(self).format(*args, **values), spans)
+        return _with_term_spans(kind(self).format(*args, **values), spans)
 
     def __add__(self, other: str) -> str:
         return join_terms((self, other), "")
@@ -95,7 +95,7 @@ class TermedText(str):
         return join_terms((other, self), "")
 
 
-def _termed(text: str, spans: Iterable[TermSpan]) -> str:
+def _with_term_spans(text: str, spans: Iterable[TermSpan]) -> str:
     if not (kept := tuple(spans)):
         return text
     made = TermedText(text)
@@ -121,12 +121,12 @@ def join_terms(parts: Iterable[str], separator: str) -> str:
     for part in texts:
         spans += [span.moved(at) for span in spans_of(part)]
         at += len(part) + len(separator)
-    return _termed(separator.join(texts), spans)
+    return _with_term_spans(separator.join(texts), spans)
 
 
 def as_term(text: str, term_id: str) -> str:
     """Mark an entire string as one glossary term, overriding automatic matching. An empty id prevents the string from matching any term."""
-    return _termed(str(text), [TermSpan(term_id, 0, len(text))] if term_id in glossary() else ())
+    return _with_term_spans(str(text), [TermSpan(term_id, 0, len(text))] if term_id in glossary() else ())
 
 
 def with_terms(english: str, translated: str = "", language: str = ENGLISH) -> str:
@@ -134,10 +134,10 @@ def with_terms(english: str, translated: str = "", language: str = ENGLISH) -> s
     text = translated or english
     spans = list(_find(english))
     if text == english or not spans:
-        return _termed(text, spans)
+        return _with_term_spans(text, spans)
     if spans[0].end - spans[0].start == len(english):
-        return _termed(text, [TermSpan(spans[0].id, 0, len(text))])
-    return _termed(text, _find_again([span.id for span in spans], text, language))
+        return _with_term_spans(text, [TermSpan(spans[0].id, 0, len(text))])
+    return _with_term_spans(text, _find_again([span.id for span in spans], text, language))
 
 
 def _phrase(words: str) -> str:

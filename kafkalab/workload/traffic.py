@@ -245,12 +245,12 @@ class Workload:
                     _log.info("the demo traffic could not remove its offsets for a recreated topic: %s", e)
 
     def _run_clients(self, run: _Run, client: KafkaClient, topics: TopicIds) -> None:
-        topic, topic_id = run.retry(lambda: self._provide_topic(client, topics))
+        topic, topic_id = run.retry(lambda: self._ensure_topic(client, topics))
 
         def may_write() -> bool:
             if topics.current().get(topic) == topic_id:
                 return True
-            self._switch_off(run, translatable("Demo traffic stopped because its topic {topic} was deleted.").format(topic=topic))
+            self._disable(run, translatable("Demo traffic stopped because its topic {topic} was deleted.").format(topic=topic))
             return False
 
         def claim(stem: str, field: str) -> str:
@@ -275,7 +275,7 @@ class Workload:
             if not producer.is_alive():
                 producer = self._start_producer(run, topic, may_write)
 
-    def _provide_topic(self, client: KafkaClient, topics: TopicIds) -> tuple[str, str]:
+    def _ensure_topic(self, client: KafkaClient, topics: TopicIds) -> tuple[str, str]:
         with self._claiming:
             if self._topic is None:
                 name, topic_id = claim_topic(client, topics, self._store, TOPIC, self._partitions)
@@ -301,7 +301,7 @@ class Workload:
         thread.start()
         return thread
 
-    def _switch_off(self, run: _Run, reason: str) -> None:
+    def _disable(self, run: _Run, reason: str) -> None:
         with self._lock:
             if not run.stopping.is_set():
                 run.stop_reason = reason

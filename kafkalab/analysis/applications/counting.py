@@ -59,7 +59,7 @@ class RecordCounter:
                 log.markers.add(offset)
                 log.marker_count += 1
             for written in report.written:
-                self._take_written(written)
+                self._on_written(written)
             failures: list[Attempt | Rejection] = [*report.rejections]
             failures += (attempt for attempt in report.attempts if attempt.fate in (BatchFate.ERROR, BatchFate.NO_ANSWER))
             for failure in failures:
@@ -71,9 +71,9 @@ class RecordCounter:
                 continue
             client = self._client_of(fact.application, fact.instance, fact.client_id, fact.at_ms)
             if isinstance(fact, Given):
-                self._take_fetched(client, fact)
+                self._on_fetched(client, fact)
             else:
-                _take_offset(client, fact)
+                _on_offset(client, fact)
         if any(report.has_gap for report in reports):
             for application in self._applications.values():
                 for reading in application.readings.values() if application.is_running else ():
@@ -103,7 +103,7 @@ class RecordCounter:
     def _log(self, place: LogPlace) -> _Log:
         return entry(self._logs, place, _Log, LOGS_MAX)
 
-    def _take_written(self, written: WrittenRuns) -> None:
+    def _on_written(self, written: WrittenRuns) -> None:
         log = self._log(written.place)
         log.first_written = min(log.first_written, written.runs[0])
         if written.client_id.startswith(OWN_CLIENT_PREFIXES):
@@ -119,7 +119,7 @@ class RecordCounter:
         else:
             client.instance.application.writing(written.place.topic).counts["without_acks"] += records
 
-    def _take_fetched(self, client: TrackedClient, given: Given) -> None:
+    def _on_fetched(self, client: TrackedClient, given: Given) -> None:
         place, log = given.place, self._log(given.place)
         ranges = list(without(given.start_offset, given.end_offset, () if given.is_vague else given.holes))
         records = sum(log.markers.records(start, end) for start, end in ranges)
@@ -135,7 +135,7 @@ class RecordCounter:
             reading.is_exact = False
         if records:
             client.instance.reach("fetched")
-            _note_start(progress, client, sessions[0] if reading.group else None, given.start_offset)
+            _track_start(progress, client, sessions[0] if reading.group else None, given.start_offset)
             progress.records_end, progress.delivered_ms = ranges[-1][1], given.last_ms
             progress.last_fetch_offset = given.last_start_offset
         progress.position = given.end_offset
@@ -149,7 +149,7 @@ def _progress_in(reading: Reading, place: LogPlace, client: TrackedClient) -> Pr
     return reading.progress(place.partition, client)
 
 
-def _note_start(progress: Progress, client: TrackedClient, session: GroupSession | None, offset: int) -> None:
+def _track_start(progress: Progress, client: TrackedClient, session: GroupSession | None, offset: int) -> None:
     is_new_run = progress.first_offset < 0 or client.instance is not progress.client.instance
     if is_new_run or (session is not progress.session and offset != progress.position):
         # Do not count a restart when the partition has only moved from one running group member to another.
@@ -162,7 +162,7 @@ def _note_start(progress: Progress, client: TrackedClient, session: GroupSession
     progress.client, progress.session = client, session
 
 
-def _take_offset(client: TrackedClient, fact: GroupOffset) -> None:
+def _on_offset(client: TrackedClient, fact: GroupOffset) -> None:
     application, topic = client.instance.application, fact.place.topic
     session = client.session(fact.group, fact.at_ms)
     add_names(session.topics, [topic])

@@ -82,16 +82,16 @@ def _add_waits(client: TrackedClient, sample: Sample) -> None:
         instance.add_wait(wait, (timing.handling_ms + timing.waiting_ms) * sample.weight, until_ms)
 
 
-def _metadata(client: TrackedClient, sample: Sample) -> None:
+def _on_metadata(client: TrackedClient, sample: Sample) -> None:
     add_names(client.instance.requested_topics, sample.row.topics)
 
 
-def _find_coordinator(client: TrackedClient, sample: Sample) -> None:
+def _on_find_coordinator(client: TrackedClient, sample: Sample) -> None:
     if sample.row.groups:
         client.instance.requested_group = sample.row.groups[0]
 
 
-def _membership(client: TrackedClient, sample: Sample) -> None:
+def _on_membership(client: TrackedClient, sample: Sample) -> None:
     row = sample.row
     if not row.groups or (row.api_key == ApiKey.HEARTBEAT and row.error_code):
         return
@@ -123,7 +123,7 @@ def _offsets(client: TrackedClient, sample: Sample) -> None:
             session.connections.add(sample.connection)
 
 
-def _fetch(client: TrackedClient, sample: Sample) -> None:
+def _on_fetch(client: TrackedClient, sample: Sample) -> None:
     row = sample.row
     client.reads_committed = bool(sample.request.isolation_level)
     opened_ms = row.connection.opened_ms + row.connection.wall_offset_ms
@@ -140,7 +140,7 @@ def _fetch(client: TrackedClient, sample: Sample) -> None:
         progress.is_transactional = progress.is_transactional or any(batch.header.is_transactional for batch in part.batches)
 
 
-def _share_request(client: TrackedClient, sample: Sample) -> None:
+def _on_share_request(client: TrackedClient, sample: Sample) -> None:
     row = sample.row
     if not row.groups or sample.response is None or sample.response.error_code:
         return
@@ -163,7 +163,7 @@ def _share_request(client: TrackedClient, sample: Sample) -> None:
                     reading.acknowledgements.update(batch.acknowledge_types)
 
 
-def _init_producer(client: TrackedClient, sample: Sample) -> None:
+def _on_init_producer(client: TrackedClient, sample: Sample) -> None:
     client.is_producer = client.is_idempotent = True
     client.transactional_id = sample.row.transactional_id or client.transactional_id
 
@@ -177,7 +177,7 @@ def _produce(client: TrackedClient, sample: Sample) -> None:
         client.instance.application.writing(topic)
 
 
-def _end_transaction(client: TrackedClient, sample: Sample) -> None:
+def _on_end_transaction(client: TrackedClient, sample: Sample) -> None:
     if not sample.row.is_delivered:
         # The request may have taken effect, but it is skipped to avoid double counting if the client retries. The counts are therefore
         # lower bounds.
@@ -189,15 +189,15 @@ def _end_transaction(client: TrackedClient, sample: Sample) -> None:
 
 
 _READERS: Final[Mapping[int, Callable[[TrackedClient, Sample], None]]] = {
-    **dict.fromkeys(_PROTOCOLS, _membership),
-    ApiKey.METADATA: _metadata,
-    ApiKey.FIND_COORDINATOR: _find_coordinator,
+    **dict.fromkeys(_PROTOCOLS, _on_membership),
+    ApiKey.METADATA: _on_metadata,
+    ApiKey.FIND_COORDINATOR: _on_find_coordinator,
     ApiKey.OFFSET_FETCH: _offsets,
     ApiKey.OFFSET_COMMIT: _offsets,
-    ApiKey.FETCH: _fetch,
-    ApiKey.SHARE_FETCH: _share_request,
-    ApiKey.SHARE_ACKNOWLEDGE: _share_request,
-    ApiKey.INIT_PRODUCER_ID: _init_producer,
+    ApiKey.FETCH: _on_fetch,
+    ApiKey.SHARE_FETCH: _on_share_request,
+    ApiKey.SHARE_ACKNOWLEDGE: _on_share_request,
+    ApiKey.INIT_PRODUCER_ID: _on_init_producer,
     ApiKey.PRODUCE: _produce,
-    ApiKey.END_TXN: _end_transaction,
+    ApiKey.END_TXN: _on_end_transaction,
 }

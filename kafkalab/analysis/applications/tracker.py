@@ -190,7 +190,7 @@ class ApplicationTracker:
                 name = self._application_of(member)
                 assignments[name].setdefault(group_id, set()).update(member.assignment)
                 if member.assignment and name in self.by_name:
-                    _note_assignment(self.by_name[name], group_id, member)
+                    _record_assignment(self.by_name[name], group_id, member)
         return assignments
 
     def _refresh(self, application: Application, now_ms: float) -> None:
@@ -251,7 +251,7 @@ def _instance(application: Application, instance_id: str, at_ms: float) -> Insta
     return instance
 
 
-def _note_assignment(application: Application, group_id: str, member: GroupMemberLevel) -> None:
+def _record_assignment(application: Application, group_id: str, member: GroupMemberLevel) -> None:
     """Record a group member's assigned topics in its session.
 
     If the member joined before tracking started, the captured requests do not include its assignment.

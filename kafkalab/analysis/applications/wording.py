@@ -65,7 +65,7 @@ def _count(count: int, *, is_exact: bool = True) -> str:
     return f"{count:,}" if is_exact else translatable("at least {count}").format(count=f"{count:,}")
 
 
-def _span(span_ms: float, *, is_growing: bool) -> str:
+def _format_duration(span_ms: float, *, is_growing: bool) -> str:
     """Format a duration. If the period has not ended yet, round it down to one significant digit."""
     template, value = translatable("{value:g} s"), span_ms / 1000
     if value >= 120:
@@ -192,7 +192,7 @@ def _committed(progress: Progress) -> str:
 def _stall(progress: Progress, now_ms: float) -> str:
     if progress.stalled_since_ms is None or now_ms - progress.stalled_since_ms < STALL_MS_MIN:
         return ""
-    return translatable("no progress for {span}").format(span=_span(now_ms - progress.stalled_since_ms, is_growing=True))
+    return translatable("no progress for {span}").format(span=_format_duration(now_ms - progress.stalled_since_ms, is_growing=True))
 
 
 def _write_line(writes: TopicWrites) -> str:
@@ -245,14 +245,14 @@ def _state_line(application: Application) -> str:
     running = sum(instance.ended_ms is None for instance in application.instances)
     if latest.ended_ms is not None:
         state = translatable("exited after {span}") if latest.has_exited else translatable("disconnected after {span}")
-        state = state.format(span=_span(latest.ended_ms - latest.started_ms, is_growing=False))
+        state = state.format(span=_format_duration(latest.ended_ms - latest.started_ms, is_growing=False))
     elif running > 1:
         state = translatable("{count} instances running").format(count=running)
     else:
         state = translatable("running") if latest.connections else translatable("not connected to any broker")
     wait_ms_min = 1_000 if running else WAIT_MS_MIN
     waits = [
-        template.format(span=_span(latest.waited_ms[wait], is_growing=bool(running)))
+        template.format(span=_format_duration(latest.waited_ms[wait], is_growing=bool(running)))
         for wait, template in _WAITS.items()
         if latest.waited_ms.get(wait, 0.0) >= wait_ms_min
     ]

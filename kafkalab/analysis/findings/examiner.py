@@ -70,21 +70,21 @@ class Examiner:
         news: list[Seen | Event] = [*sorted(self._sampler.take(update, now_ms), key=attrgetter("id")), *events]
         for new in sorted(news, key=attrgetter("at_ms")):
             if isinstance(new, Seen):
-                self._guarded(cluster.take_row, new)
+                self._run_guarded(cluster.take_row, new)
                 is_ruled = new.row.rule is not None
                 for diagnosis in self._readers.get(new.row.api_key, ()):
                     if diagnosis.reads_ruled or not is_ruled:
-                        self._guarded(diagnosis.on_request, new)
+                        self._run_guarded(diagnosis.on_request, new)
             else:
                 cluster.take_event(new)
                 for diagnosis in self._diagnoses:
                     if isinstance(new, diagnosis.events):
-                        self._guarded(diagnosis.on_event, new)
+                        self._run_guarded(diagnosis.on_event, new)
         for ledger_update in ledger:
-            self._guarded(self.applications.take_ledger, ledger_update)
-        self._guarded(self.applications.settle, now_ms)
+            self._run_guarded(self.applications.take_ledger, ledger_update)
+        self._run_guarded(self.applications.settle, now_ms)
         for diagnosis in self._diagnoses:
-            self._guarded(diagnosis.review)
+            self._run_guarded(diagnosis.review)
             diagnosis.end_silent()
 
     def findings(self, kind: str | None = None) -> list[Finding]:
@@ -96,7 +96,7 @@ class Examiner:
         roots = root_causes(found, self._symptoms)
         return sorted(roots, key=lambda finding: (finding.is_over, not finding.is_warning, -finding.first_ms))
 
-    def _guarded(self, step: Callable[..., None], *arguments: Any) -> None:
+    def _run_guarded(self, step: Callable[..., None], *arguments: Any) -> None:
         """Run one step of a diagnosis and catch any exception. A repeated failure is logged only once.
 
         Clients can send arbitrary data, and one failing diagnosis must not stop the other diagnoses.

@@ -104,7 +104,7 @@ class Ledger:
                 partition.node_id = report.node_id
                 partition.writes.new_leader()
                 partition.readers.truncate(partition.lineage.leader.offset, log.end_offset)
-        self._take_writes(report)
+        self._apply_writes(report)
         for log in report.leaders:
             if (partition := self._partition(log.place)) is not None:
                 partition.lineage.delete(log)
@@ -120,12 +120,12 @@ class Ledger:
         Return events for newly lost records, and the ledger gauges that changed. The events have the timestamp ``wall_ms``.
         """
         self._match_retries()
-        self._follow_groups()
+        self._update_groups()
         changed, self._changed = self._changed, {}
         losses: list[RecordsLost] = []
         for partition in changed:
             if partition.place.topic_id in self._topics:
-                losses += self._settle_partition(partition, wall_ms)
+                losses += self._refresh_partition(partition, wall_ms)
         for topic_id in dict.fromkeys(partition.place.topic_id for partition in changed):
             if (topic := self._topics.get(topic_id)) is not None and (level := topic.totals.level()) != topic.level:
                 topic.level = level
@@ -144,7 +144,7 @@ class Ledger:
 
     def clear(self) -> None:
         """Clear all recorded client activity."""
-        self._follow_groups()
+        self._update_groups()
         self._since_ms, self._stream_count = self._now_ms, 0
         self._retries, self._unmatched = {}, {}
         for topic in self._topics.values():
@@ -193,29 +193,29 @@ class Ledger:
             del self._ids[topic.name]
             self._ids.update({other.name: other_id for other_id, other in self._topics.items() if other.name == topic.name})
 
-    def _named(self, fact: _Fact) -> _Fact:
+    def _register_writer(self, fact: _Fact) -> _Fact:
         writers = self._topics[fact.place.topic_id].writers
         if Writer.of(fact) not in writers and len(writers) >= CLIENT_IDS_MAX:
             return fact._replace(client_id=OTHER_CLIENTS, application=OTHER_CLIENTS)
         writers.add(Writer.of(fact))
         return fact
 
-    def _take_writes(self, report: NodeReport) -> None:
+    def _apply_writes(self, report: NodeReport) -> None:
         spans_max = max(STREAM_SPANS_MIN, min(STREAM_SPANS_MAX, SPANS_MAX // (self._stream_count + 1)))
         for rejection in report.rejections:
             if (partition := self._partition(rejection.place)) is not None:
-                partition.writes.reject(self._named(rejection))
+                partition.writes.reject(self._register_writer(rejection))
         for written in report.written:
             if (partition := self._partition(written.place)) is not None:
                 self._stream_count -= partition.writes.stream_count
-                partition.writes.add(report.node_id, self._named(written), spans_max)
+                partition.writes.add(report.node_id, self._register_writer(written), spans_max)
                 self._stream_count += partition.writes.stream_count
                 if written.leader_epoch == partition.lineage.leader.leader_epoch:
                     partition.node_id = report.node_id
                     partition.readers.log_end = max(partition.readers.log_end, written.runs[-2])
         for attempt in report.attempts:
             if attempt.order_ms > self._since_ms and (partition := self._partition(attempt.place)) is not None:
-                named = self._named(attempt)
+                named = self._register_writer(attempt)
                 key = (partition, Writer.of(named))
                 if key not in self._retries:
                     self._retries[key] = partition.writes.retries[Writer.of(named)] = Retries()
@@ -245,12 +245,12 @@ class Ledger:
             retries.expire(self._now_ms - RETRY_WITHIN_MS)
             partition.writes.is_dirty |= retries.cases != before
             partition.writes.close(retries.close_settled())
-            self._note_limit(partition, writer, retries)
+            self._record_limits(partition, writer, retries)
         size_bytes = sum(retries.size_bytes for retries in self._retries.values()) if unmatched else 0
         # When memory is full, batches from producers without failures are evicted before batches that are awaiting a retry.
         is_full = size_bytes > ATTEMPTS_BYTES_MAX
         old = [item for item in self._retries.items() if is_full or item[1].last_ms < self._now_ms - RETRY_WITHIN_MS] if unmatched else []
-        for (partition, writer), retries in sorted(old, key=_dispensability):
+        for (partition, writer), retries in sorted(old, key=_eviction_key):
             if retries.last_ms < self._now_ms - RETRY_WITHIN_MS:
                 size_bytes -= retries.size_bytes
                 partition.writes.close(retries.cases)
@@ -259,20 +259,20 @@ class Ledger:
                     size_bytes -= retries.size_bytes
                     partition.writes.close(retries.close_older_half())
                     size_bytes += retries.size_bytes
-                    self._note_limit(partition, writer, retries)
+                    self._record_limits(partition, writer, retries)
                 if retries:
                     continue
             del self._retries[partition, writer], partition.writes.retries[writer]
             self._changed[partition] = None
 
-    def _note_limit(self, partition: _PartitionLedger, writer: Writer, retries: Retries) -> None:
+    def _record_limits(self, partition: _PartitionLedger, writer: Writer, retries: Retries) -> None:
         self._changed[partition] = None
         if retries.is_incomplete:
             partition.writes.limits.add((writer, "bounds"))
         if retries.has_broken:
             partition.writes.limits.add((writer, "broken_connection"))
 
-    def _follow_groups(self) -> None:
+    def _update_groups(self) -> None:
         readings, self._readings = self._readings, []
         reports, self._group_reports = self._group_reports, []
         for report in reports:
@@ -289,7 +289,7 @@ class Ledger:
                 if isinstance(fact, GroupOffset) or fact.share_group:
                     self._asked[found] = None
 
-    def _settle_partition(self, partition: _PartitionLedger, wall_ms: float) -> Iterator[RecordsLost]:
+    def _refresh_partition(self, partition: _PartitionLedger, wall_ms: float) -> Iterator[RecordsLost]:
         partition.writes.settle()
         entries = (*partition.writes.entries, *partition.readers.settle())
         if entries == partition.entries:
@@ -305,10 +305,10 @@ class Ledger:
         partition.lost_by_epoch = {epoch: sum(entry.records for entry in ones) for epoch, ones in lost.items()}
         for epoch, records in partition.lost_by_epoch.items():
             if records > before.get(epoch, 0):
-                yield _loss(lost[epoch], records - before.get(epoch, 0), wall_ms)
+                yield _loss_event(lost[epoch], records - before.get(epoch, 0), wall_ms)
 
 
-def _dispensability(item: tuple[object, Retries]) -> tuple[bool, float]:
+def _eviction_key(item: tuple[object, Retries]) -> tuple[bool, float]:
     return bool(item[1].cases), item[1].last_ms
 
 
@@ -322,7 +322,7 @@ def _newest(entries: Iterable[LedgerEntry]) -> tuple[LedgerEntry, ...]:
     return tuple(reversed(kept))
 
 
-def _loss(entries: list[LedgerEntry], records: int, wall_ms: float) -> RecordsLost:
+def _loss_event(entries: list[LedgerEntry], records: int, wall_ms: float) -> RecordsLost:
     first = min(entries, key=lambda entry: entry.start_offset)
     return RecordsLost(
         at_ms=wall_ms,

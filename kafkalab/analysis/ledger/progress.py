@@ -106,10 +106,10 @@ class GroupProgress:
         self._is_shared = bool(given.share_group)
         cause: LedgerCause = "not_accepted" if self._is_shared else "new_consumer" if is_new_consumer else "seek"
         if start > self._position >= 0:
-            self._jumps[start] = self._jump(start, step)
+            self._jumps[start] = self._explain_jump(start, step)
         for low, high in self._given:
             if (low := max(low, start)) < (high := min(high, end)):
-                self._repeat(low, high, cause, step, given)
+                self._record_repeat(low, high, cause, step, given)
         if self.last_commit is not None and start < self.last_commit.offset and given.order_ms > self.last_commit.order_ms:
             self._rewound_from = self.last_commit.offset
             self.last_commit = None
@@ -174,11 +174,11 @@ class GroupProgress:
             return
         for start, end in without(self._first_offset, frontier, self._given):
             landing = min((offset for offset in self._jumps if offset >= end), default=None)
-            cause, step, other = self._jump(end, LedgerStep()) if landing is None else self._jumps[landing]
+            cause, step, other = self._explain_jump(end, LedgerStep()) if landing is None else self._jumps[landing]
             if (records := self._markers.records(start, end)) and (cause == "deleted" or not self._is_shared):
                 yield self._entry("skipped", start, end, records, cause, step, other, step.at_ms)
 
-    def _jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
+    def _explain_jump(self, offset: int, fetch: LedgerStep) -> tuple[LedgerCause, LedgerStep, LedgerStep]:
         commit, lineage = self.last_commit, self._lineage
         # Also attribute the jump to a deletion if the previous position was deleted, because a consumer may resume at the end of the log
         # after OFFSET_OUT_OF_RANGE.
@@ -202,7 +202,7 @@ class GroupProgress:
             else LedgerStep(last.last_ms, last.connection[0], last.leader_epoch, last.end_offset, last.client_id, last.application)
         )
 
-    def _repeat(self, start: int, end: int, cause: LedgerCause, step: LedgerStep, given: Given) -> None:
+    def _record_repeat(self, start: int, end: int, cause: LedgerCause, step: LedgerStep, given: Given) -> None:
         records, last_ms = sum(self._markers.records(*part) for part in without(start, end, given.holes)), given.last_ms
         if given.is_vague:
             self.limits |= {"bounds"}

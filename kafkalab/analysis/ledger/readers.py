@@ -85,12 +85,12 @@ class PartitionReaders:
             if fact.leader_epoch >= self._lineage.leader.leader_epoch:
                 self.log_end = max(self.log_end, fact.end_offset)
             if fact.share_group:
-                self._meet(fact.share_group).gave(fact, is_new_consumer=False)
+                self._get_or_create_group(fact.share_group).gave(fact, is_new_consumer=False)
                 self._changed[fact.share_group] = None
             else:
-                self._give(fact)
+                self._on_fetched(fact)
             return
-        self._meet(fact.group)
+        self._get_or_create_group(fact.group)
         key = (_client_of(fact), fact.group, True)
         if not fact.is_commit:
             earlier = self._questions.pop(key, None)
@@ -103,7 +103,7 @@ class PartitionReaders:
             self._groups[fact.group].committed(fact)
             self._changed[fact.group] = None
 
-    def _meet(self, group: str) -> GroupProgress:
+    def _get_or_create_group(self, group: str) -> GroupProgress:
         if group not in self._groups:
             self._groups[group] = GroupProgress(group, self._place, self._lineage, self.markers)
             if len(self._groups) > GROUPS_MAX:
@@ -185,17 +185,17 @@ class PartitionReaders:
             progress.clear()
         self._changed = dict.fromkeys(self._groups)
 
-    def _give(self, given: Given) -> None:
+    def _on_fetched(self, given: Given) -> None:
         waiting = self._waiting.get(given.connection)
         if waiting is None:
-            is_new_consumer = self._bind_by_question(given)
+            is_new_consumer = self._bind_by_offset_fetch(given)
             if is_new_consumer or given.connection in self._bound or self._bind_by_position(given):
                 self._count(given, is_new_consumer=is_new_consumer)
             else:
                 self._waiting[given.connection] = deque([given], WAITING_MAX)
                 _trim(self._waiting, CONNECTIONS_MAX)
         elif waiting[-1].end_offset == given.start_offset and waiting[-1].leader_epoch == given.leader_epoch:
-            waiting[-1] = _joined(waiting[-1], given)
+            waiting[-1] = _merge_fetches(waiting[-1], given)
         else:
             waiting.append(given)
 
@@ -205,9 +205,9 @@ class PartitionReaders:
             self._changed[group] = None
 
     def _bind(self, given: Given) -> bool:
-        return self._bind_by_question(given) or self._bind_by_position(given)
+        return self._bind_by_offset_fetch(given) or self._bind_by_position(given)
 
-    def _bind_by_question(self, given: Given) -> bool:
+    def _bind_by_offset_fetch(self, given: Given) -> bool:
         own = self._bound.get(given.connection)
         asked = [
             question
@@ -232,7 +232,7 @@ class PartitionReaders:
                     progress.limits |= {"shared_client_id"}
                     self._changed[progress.group] = None
         fitting[0].is_used = True
-        self._set(given.connection, None if fitting[0].is_ambiguous else fitting[0].fact.group)
+        self._set_binding(given.connection, None if fitting[0].is_ambiguous else fitting[0].fact.group)
         return True
 
     def _bind_by_position(self, given: Given) -> bool:
@@ -253,7 +253,7 @@ class PartitionReaders:
             if may_repeat or given.start_offset == position:
                 distances.append((position - given.start_offset, group))
         if distances:
-            self._set(given.connection, min(distances)[1])
+            self._set_binding(given.connection, min(distances)[1])
         return bool(distances)
 
     def _bind_by_commit(self, waiting: deque[Given]) -> bool:
@@ -267,11 +267,11 @@ class PartitionReaders:
             ):
                 continue
             if any(given.start_offset < commit.offset <= given.end_offset and given.order_ms <= commit.order_ms for given in waiting):
-                self._set(waiting[0].connection, group)
+                self._set_binding(waiting[0].connection, group)
                 return True
         return False
 
-    def _set(self, connection: ConnectionId, group: str | None) -> None:
+    def _set_binding(self, connection: ConnectionId, group: str | None) -> None:
         self._bound.pop(connection, None)
         self._bound[connection] = group
         _trim(self._bound, CONNECTIONS_MAX)
@@ -281,7 +281,7 @@ def _client_of(fact: Given | GroupOffset) -> _Client:
     return fact.application, fact.instance, fact.client_id
 
 
-def _joined(first: Given, second: Given) -> Given:
+def _merge_fetches(first: Given, second: Given) -> Given:
     holes, is_vague = [*first.holes, *second.holes], first.is_vague or second.is_vague
     if len(holes) > HOLES_MAX:
         holes, is_vague = [(holes[0][0], holes[-1][1])], True

@@ -103,7 +103,7 @@ class Retries:
         self._sent[attempt.connection, attempt.number] = sent
         self.last_ms = max(self.last_ms, attempt.order_ms)
         is_open = attempt.fate is BatchFate.NO_ANSWER or (attempt.fate is BatchFate.UNCONFIRMED and attempt.quiet_end_ms < 0)
-        self.has_broken |= not sent.is_idempotent and (is_open or _may_have_met_last_leader(sent, leader_since_ms))
+        self.has_broken |= not sent.is_idempotent and (is_open or _may_have_been_sent_to_previous_leader(sent, leader_since_ms))
 
     def match(self, allowance: DecodingAllowance) -> None:
         """Match retries to their original attempts and update :attr:`cases`."""
@@ -111,9 +111,9 @@ class Retries:
         self._unmatched = []
         ordered = self._ordered()
         self._records = self._link(ordered, allowance) if any(sent.attempt.fate is not BatchFate.ACKNOWLEDGED for sent in ordered) else ()
-        self.cases = tuple(_cases(self._records, ordered))
+        self.cases = tuple(_failed_runs(self._records, ordered))
         self.has_broken = self.has_broken or _has_outlived_connection(ordered, self._dormant.last_quiet_end_ms)
-        self._set_aside(ordered)
+        self._move_to_dormant(ordered)
         self._active_bytes = sum(sent.size_bytes for sent in self._sent.values())
 
     def expire(self, before_ms: float) -> None:
@@ -156,14 +156,14 @@ class Retries:
         for sent in old:
             del self._sent[sent.attempt.connection, sent.attempt.number]
             self._active_bytes -= sent.size_bytes
-        self.cases = tuple(_cases(self._records, ordered))
-        return list(_cases(closed, ordered))
+        self.cases = tuple(_failed_runs(self._records, ordered))
+        return list(_failed_runs(closed, ordered))
 
     def _activate(self, batches: Iterable[Sent]) -> None:
         for sent in batches:
             self._sent[sent.attempt.connection, sent.attempt.number] = sent
 
-    def _set_aside(self, ordered: Sequence[Sent]) -> None:
+    def _move_to_dormant(self, ordered: Sequence[Sent]) -> None:
         newest_first: dict[ConnectionId, list[Sent]] = {}
         for sent in reversed(ordered):
             newest_first.setdefault(sent.attempt.connection, []).append(sent)
@@ -177,7 +177,7 @@ class Retries:
                     del self._sent[connection, sent.attempt.number]
 
     def _ordered(self) -> list[Sent]:
-        return sorted(self._sent.values(), key=_order)
+        return sorted(self._sent.values(), key=_sort_key)
 
     def _link(self, ordered: Sequence[Sent], allowance: DecodingAllowance) -> Sequence[_Record]:
         """Return the records that were sent more than once or whose send attempt failed."""
@@ -188,7 +188,7 @@ class Retries:
         failed: _Waiting = {}
         succeeded: _Waiting = {}
         records: list[_Record] = []
-        _restore_names(ordered)
+        _restore_fingerprints(ordered)
         for sent in ordered:
             is_unconfirmed = sent.attempt.fate is BatchFate.UNCONFIRMED
             if not (sent.has_failed or failed or troubled.overlap(sent) or (is_unconfirmed and everywhere.overlap(sent))):
@@ -203,9 +203,9 @@ class Retries:
             found: list[tuple[RecordPrint, _Record]] = []
             for index, fingerprint in enumerate(sent.prints):
                 if fingerprint is not None:
-                    record = _take(failed, fingerprint[0], sent)
+                    record = _pop_match(failed, fingerprint[0], sent)
                     if record is None:
-                        record = _take(succeeded, fingerprint, sent)
+                        record = _pop_match(succeeded, fingerprint, sent)
                     if record is None:
                         record = []
                         records.append(record)
@@ -222,11 +222,11 @@ class Retries:
         return tuple(record for record in records if len(record) > 1 or record[0][0].has_failed)
 
 
-def _order(sent: Sent) -> tuple[float, ConnectionId, int]:
+def _sort_key(sent: Sent) -> tuple[float, ConnectionId, int]:
     return sent.attempt[:3]
 
 
-def _restore_names(ordered: Sequence[Sent]) -> None:
+def _restore_fingerprints(ordered: Sequence[Sent]) -> None:
     """Give every resend of an idempotent batch the fingerprint of the original batch, so that it is recognized as a retry."""
     batches = {sent: sent.numbered for sent in ordered if sent.numbered is not None and sent.prints != [None]}
     answered = {batch.name for sent, batch in batches.items() if sent.attempt.fate is BatchFate.ACKNOWLEDGED}
@@ -235,7 +235,7 @@ def _restore_names(ordered: Sequence[Sent]) -> None:
         sent.prints = [(first.get(batch.name, batch.name), 0)]
 
 
-def _may_have_met_last_leader(sent: Sent, leader_since_ms: float) -> bool:
+def _may_have_been_sent_to_previous_leader(sent: Sent, leader_since_ms: float) -> bool:
     """Whether a batch that arrives after an election is old enough to have been sent to the previous leader first."""
     at_ms = sent.attempt.at_ms
     if sent.attempt.leader_epoch <= 0 or at_ms >= leader_since_ms + FAILOVER_MS:
@@ -270,7 +270,7 @@ class _Timestamps:
         )
 
 
-def _take(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
+def _pop_match(waiting: _Waiting, key: Hashable, sent: Sent) -> _Record | None:
     """Remove and return the oldest matching record that this batch may be resending."""
     by_connection = waiting.get(key)
     for connection, queue in by_connection.items() if by_connection else ():
@@ -307,7 +307,7 @@ def _origin(record: _Record) -> tuple[ConnectionId, int, int, int]:
     return sent.attempt.connection, sent.attempt.number, index, sent.first_timestamp if fingerprint is None else fingerprint[1]
 
 
-def _cases(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[FailedRun]:
+def _failed_runs(records: Sequence[_Record], ordered: Sequence[Sent]) -> Iterator[FailedRun]:
     appended = [sent for sent in ordered if sent.attempt.offset >= 0] if records else []
     is_shuffled = any(sent.attempt.fate is BatchFate.NO_ANSWER for sent in ordered) if records else False
     at = 0
@@ -342,7 +342,9 @@ def _overtaker(record: _Record, retry: Sent, appended: Sequence[Sent], is_shuffl
         return None
     connections = {sent.attempt.connection for sent, _ in record}
     origin = _origin(record)
-    between = appended[bisect_left(appended, _order(record[0][0]), key=_order) : bisect_left(appended, _order(retry), key=_order)]
+    between = appended[
+        bisect_left(appended, _sort_key(record[0][0]), key=_sort_key) : bisect_left(appended, _sort_key(retry), key=_sort_key)
+    ]
     for sent in reversed(between):
         is_later = sent.origin[1:3] > origin[1:3] if sent.origin[0] == origin[0] else sent.origin[3] > origin[3]
         if is_later and sent.attempt.connection in connections and not (is_shuffled and sent.origin[3] <= origin[3]):

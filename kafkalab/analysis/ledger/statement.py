@@ -78,7 +78,7 @@ def _owner(row: ProducerCounts | GroupCounts) -> str | Writer:
     return row.group if isinstance(row, GroupCounts) else Writer.of(row)
 
 
-def _words(counts: Any) -> str:
+def _format_counts(counts: Any) -> str:
     return in_words(
         {attribute.name: getattr(counts, attribute.name) for attribute in fields(counts) if attribute.name != "rejected" or counts.rejected}
     )
@@ -102,7 +102,7 @@ class ProducerLedger:
     """Records that a broker rejected. They have no offsets, and the count is printed only if it is not zero."""
 
     def __str__(self) -> str:
-        return _words(self)
+        return _format_counts(self)
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +113,7 @@ class GroupLedger:
     skipped: LedgerCount
 
     def __str__(self) -> str:
-        return _words(self)
+        return _format_counts(self)
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,7 +161,7 @@ class TopicLedger(ProducerLedger):
         )
 
     def __str__(self) -> str:
-        lines = [f"{self.topic}: {_words(self)}"]
+        lines = [f"{self.topic}: {_format_counts(self)}"]
         lines += [f"  producer {client_id}: {counts}" for client_id, counts in self.producers.items()]
         lines += [f"  group {group}: {counts}" for group, counts in self.groups.items()]
         return "\n".join(map(one_line, lines))

@@ -88,7 +88,7 @@ class PartitionWrites:
         if pending is not None and pending.last_ms <= written.last_ms + CLOCK_TOLERANCE_MS:
             self._tally[stream.writer, "rejected"] -= self._rejections.pop((stream.writer, written.instance)).records
         if len(self._streams) > STREAMS_MAX:
-            self._forget_stream()
+            self._evict_stream()
 
     def reject(self, rejection: Rejection) -> None:
         """Count a rejected batch."""
@@ -104,7 +104,7 @@ class PartitionWrites:
             if len(self._rejections) > STREAMS_MAX:
                 del self._rejections[next(iter(self._rejections))]
 
-    def _forget_stream(self) -> None:
+    def _evict_stream(self) -> None:
         key, stream = min(self._streams.items(), key=lambda item: item[1].last_ms)
         for entry in self._entries_of(stream, ()):
             self._tally[stream.writer, entry.kind] += entry.records
@@ -136,7 +136,7 @@ class PartitionWrites:
         """Update the partition's record counts and ledger entries."""
         if self.is_dirty:
             self.is_dirty = False
-            self._judge()
+            self._evaluate()
 
     def acknowledged(self) -> Iterator[tuple[Writer, int, int]]:
         """Yield (writer, start offset, end offset) for each acknowledged range that is still tracked."""
@@ -146,7 +146,7 @@ class PartitionWrites:
                 for start, end in without(span.start, span.end, unheard):
                     yield stream.writer, start, end
 
-    def _judge(self) -> None:
+    def _evaluate(self) -> None:
         entries: list[LedgerEntry] = []
         excused: _Ranges = {}
         judged: Counter[tuple[Writer, str]] = Counter()

@@ -43,19 +43,23 @@ def may_quote_records(encoded_frames: bytes) -> bool:
 
 def frame_without_contents(frame: RecordedFrame) -> RecordedFrame:
     """Remove record keys and values from a telemetry frame. They can appear in findings, and in requests that a fault rule is holding."""
-    return frame._replace(events=[*map(_event, frame.events)], levels={key: _level(key, level) for key, level in frame.levels.items()})
+    return frame._replace(
+        events=[*map(_redact_event, frame.events)], levels={key: _level(key, level) for key, level in frame.levels.items()}
+    )
 
 
-def _event(event: Event) -> Event:
+def _redact_event(event: Event) -> Event:
     if isinstance(event, HeldEnded) and event.outcome == "released":
-        return replace(event, detail=_edits(event.detail))
-    return replace(event, applied=_applied(event.applied)) if isinstance(event, RuleHit) else event
+        return replace(event, detail=_redact_edits(event.detail))
+    return replace(event, applied=_redact_rule(event.applied)) if isinstance(event, RuleHit) else event
 
 
 def _level(key: LevelKey, level: Level | None) -> Level | None:
     if isinstance(level, FindingsLevel):
         return FindingsLevel(
-            findings=tuple(replace(finding, text=_text(finding.text), advice=_text(finding.advice)) for finding in level.findings)
+            findings=tuple(
+                replace(finding, text=_redact_text(finding.text), advice=_redact_text(finding.advice)) for finding in level.findings
+            )
         )
     if isinstance(level, HeldRequest):
         return replace(level, fields=tuple(field for field in level.fields if RECORD_FIELD not in field.path))
@@ -66,18 +70,20 @@ def _level(key: LevelKey, level: Level | None) -> Level | None:
     return level
 
 
-def _text(text: str) -> str:
+def _redact_text(text: str) -> str:
     if not isinstance(text, Translatable) or text.values is None:
         return text
     values = text.values.items()
-    return text.format(**{name: LEFT_OUT if name == "key" else _text(value) if isinstance(value, str) else value for name, value in values})
+    return text.format(
+        **{name: LEFT_OUT if name == "key" else _redact_text(value) if isinstance(value, str) else value for name, value in values}
+    )
 
 
-def _applied(rule: AppliedRule) -> AppliedRule:
-    return rule._replace(detail=_edits(rule.detail)) if rule.effect == Effect.HOLD else rule
+def _redact_rule(rule: AppliedRule) -> AppliedRule:
+    return rule._replace(detail=_redact_edits(rule.detail)) if rule.effect == Effect.HOLD else rule
 
 
-def _edits(detail: str) -> str:
+def _redact_edits(detail: str) -> str:
     return LEFT_OUT if RECORD_FIELD in detail else detail
 
 
@@ -98,7 +104,7 @@ def _row(origin: RowOrigin, packed: PackedRow) -> PackedRow:
     row, rare = Row(origin, packed), Rare(*packed[12])
     request, response = packed[8:10]
     if row.rule is not None:
-        rare = rare._replace(rule=tuple(_applied(row.rule)))
+        rare = rare._replace(rule=tuple(_redact_rule(row.rule)))
     if frame := _without_contents(row, is_response=False):
         request, rare = frame.kept[SIZE_BYTES:], rare._replace(request_gaps=frame.gaps)
     if frame := _without_contents(row, is_response=True):
@@ -125,13 +131,13 @@ def _without_records(row: Row, *, is_response: bool) -> KeptFrame | None:
     cuts: list[Gap] = [(message.body_at, len(whole) - message.body_at, False)] if message.decoded is None else []
     for span in all_spans(row.spans(message, is_response=is_response)):
         if span.field.kafka_type == "records":
-            cuts += _after_headers(whole, span.content, span.end)
-    gaps = _united([*message.frame.gaps, *cuts])
+            cuts += _batch_body_gaps(whole, span.content, span.end)
+    gaps = _merge_gaps([*message.frame.gaps, *cuts])
     starts, ends = [0, *(position + length for position, length, _ in gaps)], [*(position for position, _, _ in gaps), len(whole)]
     return KeptFrame(b"".join(whole[start:end] for start, end in zip(starts, ends, strict=True)), gaps)
 
 
-def _after_headers(whole: bytes, at: int, end: int) -> Iterator[Gap]:
+def _batch_body_gaps(whole: bytes, at: int, end: int) -> Iterator[Gap]:
     while at + HEADER_BYTES <= end and (header := read_header(whole, at)).magic == _MAGIC and header.batch_length >= BATCH_LENGTH_MIN:
         until = min(end, at + header.size_bytes)
         yield at + HEADER_BYTES, until - at - HEADER_BYTES, False
@@ -139,7 +145,7 @@ def _after_headers(whole: bytes, at: int, end: int) -> Iterator[Gap]:
     yield at, end - at, False
 
 
-def _united(gaps: Sequence[Gap]) -> tuple[Gap, ...]:
+def _merge_gaps(gaps: Sequence[Gap]) -> tuple[Gap, ...]:
     """Sort the omitted byte ranges of a message, and merge ranges that touch or overlap."""
     united: list[Gap] = []
     for position, length, is_secret in sorted(gap for gap in gaps if gap[1]):

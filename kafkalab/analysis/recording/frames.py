@@ -61,18 +61,18 @@ def _plain(value: object) -> object:
     raise TypeError(f"a {type(value).__name__} cannot be recorded")
 
 
-def _text(code: int, data: memoryview) -> str:
+def _decode_text(code: int, data: memoryview) -> str:
     text, template, meaning, values = msgspec.convert(_PLAIN.decode(data), _StoredText)
     marked = translatable(template, meaning)
     with suppress(ValueError, OverflowError):
         if values is None:
             return marked
-        if _is_harmless(template, values, len(text)):
+        if _is_safe_template(template, values, len(text)):
             return marked.format(**values)
     return str(text)
 
 
-def _is_harmless(template: str, values: Mapping[str, object], length: int) -> bool:
+def _is_safe_template(template: str, values: Mapping[str, object], length: int) -> bool:
     """Whether a message template from a recording is safe to format.
 
     The template must not access attributes, and its output must not be much longer than the stored text.
@@ -89,20 +89,20 @@ def _is_harmless(template: str, values: Mapping[str, object], length: int) -> bo
 
 
 _ENCODER: Final = Encoder(enc_hook=_plain)
-_PLAIN: Final = Decoder(ext_hook=_text)
+_PLAIN: Final = Decoder(ext_hook=_decode_text)
 _FRAMES: Final = Decoder(list[_StoredFrame])
 
 
 def encode_frame(frame: RecordedFrame) -> bytes:
     """Encode a frame, omitting items that MessagePack cannot represent, such as integers over 64 bits."""
     try:
-        return _encoded(frame)
+        return _encode(frame)
     except MALFORMED:
         events = [event for event in frame.events if _is_storable(event)]
-        return _encoded(frame._replace(events=events, levels=dict(filter(_is_storable, frame.levels.items()))))
+        return _encode(frame._replace(events=events, levels=dict(filter(_is_storable, frame.levels.items()))))
 
 
-def _encoded(frame: RecordedFrame) -> bytes:
+def _encode(frame: RecordedFrame) -> bytes:
     by_class: defaultdict[type, list[object]] = defaultdict(list)
     for item in frame.levels.items():
         by_class[type(item[0])].append(item)
@@ -141,7 +141,7 @@ def decode_frames(
                 event
                 for name, raw in stored.events
                 if name in EVENTS
-                for event in _built([_parsed(raw)], EVENTS[name], layouts)
+                for event in _convert_items([_parse(raw)], EVENTS[name], layouts)
                 if 0 <= event.at_ms <= TIME_MAX_MS
             ]
             levels: dict[LevelKey, Level | None] = {}
@@ -160,7 +160,7 @@ def _items(name: str, raw: msgspec.Raw, layouts: Layouts | None) -> list[Any]:
         # Try direct decoding first. It is twice as fast as the fallback, but cannot handle translatable strings.
         with suppress(*MALFORMED):
             return decoder.decode(raw)
-    return _built(_parsed(raw), kind, layouts)
+    return _convert_items(_parse(raw), kind, layouts)
 
 
 @cache
@@ -169,14 +169,14 @@ def _item_type(name: str) -> tuple[Any, Decoder[list[Any]]]:
     return kind, Decoder(GenericAlias(list, kind))
 
 
-def _parsed(raw: msgspec.Raw) -> Any:
+def _parse(raw: msgspec.Raw) -> Any:
     try:
         return _PLAIN.decode(raw)
     except MALFORMED:
         return None
 
 
-def _built(stored: Any, kind: Any, layouts: Layouts | None) -> list[Any]:
+def _convert_items(stored: Any, kind: Any, layouts: Layouts | None) -> list[Any]:
     """Convert a list of plain data to objects, skipping items that do not match the type."""
     if not isinstance(stored, list):
         return []
@@ -185,7 +185,7 @@ def _built(stored: Any, kind: Any, layouts: Layouts | None) -> list[Any]:
         built: list[Any] = msgspec.convert(items, list[kind])
     except MALFORMED as e:
         if len(stored) > 1:
-            return [converted for item in stored for converted in _built([item], kind, layouts)]
+            return [converted for item in stored for converted in _convert_items([item], kind, layouts)]
         _log.debug("skipped in a recording: %s: %s", kind, e)
         return []
     return built

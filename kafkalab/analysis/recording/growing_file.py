@@ -73,12 +73,12 @@ class GrowingFile:
             for block in blocks:
                 block = storable(block, None, contents=self._about.has_contents)
                 write_block(self._file, block)
-                self._history_share += self._share_of(block)
+                self._history_share += self._fraction_of_limit(block)
             if ring is not None:
                 self._append_requests(ring, now_ms)
             self._file.flush()
             if self._history_share > 1 or self._requests_bytes > REQUESTS_BYTES:
-                self._shorten()
+                self._trim()
 
     def catch_up(self, ring: RequestRing) -> None:
         """Write all captured requests that are not in the file yet. Call this before clearing the capture buffer or closing the file."""
@@ -120,7 +120,7 @@ class GrowingFile:
         mark_as_written(file)
         return file
 
-    def _share_of(self, block: Block) -> float:
+    def _fraction_of_limit(self, block: Block) -> float:
         return max(block.size_bytes / self._bound_bytes, block.unpacked_bytes / UNPACKED_BYTES_KEPT_MAX)
 
     def _append_requests(self, ring: RequestRing, now_ms: float) -> None:
@@ -140,7 +140,7 @@ class GrowingFile:
         self._requests_bytes += size_bytes
         return size_bytes
 
-    def _shorten(self) -> None:
+    def _trim(self) -> None:
         """Shrink the recording file by dropping its oldest telemetry frames or requests. The file is rewritten one block at a time."""
         history_kept = KEPT_SHARE if self._history_share > 1 else 1
         requests_kept = REQUESTS_BYTES * (KEPT_SHARE if self._requests_bytes > REQUESTS_BYTES else 1)
@@ -155,7 +155,7 @@ class GrowingFile:
                 if block.kind == BlockKind.STATE and self._history_share <= history_kept:
                     is_dropping = False
                 if block.is_history and is_dropping:
-                    self._history_share -= self._share_of(block)
+                    self._history_share -= self._fraction_of_limit(block)
                 elif block.kind == BlockKind.REQUESTS and self._requests_bytes > requests_kept:
                     self._requests_bytes -= block.unpacked_bytes
                     stored = stored_in(block)

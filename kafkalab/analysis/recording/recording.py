@@ -105,7 +105,7 @@ class Recording:
             self._close_block()
         if at_ms - self._state_ms >= self._span_ms / STATES_PER_TIME or self._since_state >= 1 / STATES_PER_SIZE:
             self._store_state()
-        while self._is_beyond_bounds() and self._evict():
+        while self._exceeds_limits() and self._evict():
             pass
 
     def forget_past(self) -> None:
@@ -178,7 +178,7 @@ class Recording:
         self.append_block(make_block(BlockKind.STATE, data, self.end_ms, self.end_ms))
         self._state_ms, self._since_state = self.end_ms, 0.0
 
-    def _is_beyond_bounds(self) -> bool:
+    def _exceeds_limits(self) -> bool:
         return (
             self.end_ms - self.start_ms > self._span_ms
             or self.size_bytes > self._bound_bytes

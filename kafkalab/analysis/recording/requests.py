@@ -108,7 +108,7 @@ def read_requests(blocks: Iterable[Block]) -> RingUpdate:
     topic_names: dict[uuid.UUID, str] = {}
     left_out = 0
     for stored in map(stored_in, blocks):
-        chunks += filter(_is_sound, stored.chunks)
+        chunks += filter(_is_valid_chunk, stored.chunks)
         topic_names.update(stored.topic_names)
         left_out += stored.left_out
     return RingUpdate(
@@ -125,7 +125,7 @@ def read_requests(blocks: Iterable[Block]) -> RingUpdate:
     )
 
 
-def _is_sound(chunk: RowChunk) -> bool:
+def _is_valid_chunk(chunk: RowChunk) -> bool:
     try:
         connection, rows = unpack(chunk)
         for _, _, api_key, version, arrived_ms, began_ms, handled_ms, ended_ms, _, response, _, _, plain in rows:
@@ -136,8 +136,8 @@ def _is_sound(chunk: RowChunk) -> bool:
             if not (
                 _is_known(api_key, version, is_answered=bool(response), is_zookeeper=connection.is_zookeeper)
                 and all(0 <= time_ms <= TIME_MAX_MS for time_ms in times)
-                and _are_sound(rare.request_gaps)
-                and _are_sound(rare.response_gaps)
+                and _are_valid_gaps(rare.request_gaps)
+                and _are_valid_gaps(rare.response_gaps)
             ):
                 return False
     except MALFORMED:
@@ -154,7 +154,7 @@ def _is_known(api_key: int, version: int, *, is_answered: bool, is_zookeeper: bo
     return spec.oldest_version <= version and (version <= spec.max_version or api_key == ApiKey.API_VERSIONS or not is_answered)
 
 
-def _are_sound(gaps: Sequence[Gap]) -> bool:
+def _are_valid_gaps(gaps: Sequence[Gap]) -> bool:
     end = 0
     for position, length, _ in gaps:
         if position < end or length < 0:

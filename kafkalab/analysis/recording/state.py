@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.membership import ContactLost, ContactMade, NodeR
 from kafkalab.engine.telemetry.starvation import StarvationBegan, StarvationEnded
 from kafkalab.engine.telemetry.zookeeper import EnsembleLeaderElected
 
-_LASTING: Final = frozenset(
+_STATE_EVENTS: Final = frozenset(
     {
         *(ev.NodeStarted, ev.NodeStopped, ev.NodeKilled, ev.NodeCrashed, ev.NodePaused, ev.NodeResumed, NodeSighted, NodeRemoved),
         *(ev.BrokersAbsent, ev.BrokerRegistered, ev.BrokerFenced, ev.BrokerUnfenced, ev.QuorumLeaderElected, ev.LogDirectoryFailed),
@@ -32,7 +32,7 @@ class FoldedState:
     def fold(self, frame: RecordedFrame) -> None:
         """Apply a frame to the state."""
         for event in frame.events:
-            if type(event) in _LASTING:
+            if type(event) in _STATE_EVENTS:
                 subject = (type(event), getattr(event, "broker_id", event.node_id))
                 self._events.pop(subject, None)
                 self._events[subject] = event

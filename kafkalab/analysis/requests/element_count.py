@@ -33,8 +33,8 @@ class _ElementCounter:
         for field in layout.fields:
             if field.tag is None:
                 self._skip_field(field, layout.is_flexible)
-        for _ in self._elements(self._varint() if layout.is_flexible else 0):
-            tag, size = self._varint(), self._varint()
+        for _ in self._elements(self._read_varint() if layout.is_flexible else 0):
+            tag, size = self._read_varint(), self._read_varint()
             end = self._at + size
             for field in layout.fields:
                 if field.tag == tag:
@@ -44,7 +44,7 @@ class _ElementCounter:
     def _skip_field(self, field: FieldLayout, is_flexible: bool) -> None:
         count = 1
         if field.is_array:
-            count = len(self._elements(self._varint() - 1 if is_flexible else self._number("i")))
+            count = len(self._elements(self._read_varint() - 1 if is_flexible else self._number("i")))
         elif field.message is not None and field.nullable:
             marker = self._number("b")
             is_null = marker == -1 if field.tag is None else marker != 1
@@ -60,7 +60,7 @@ class _ElementCounter:
         elif field.kafka_type in FIXED_SIZE:
             self._number(FIXED_SIZE[field.kafka_type])
         else:
-            length = self._varint() - 1 if is_flexible else self._number("h" if field.kafka_type == "string" else "i")
+            length = self._read_varint() - 1 if is_flexible else self._number("h" if field.kafka_type == "string" else "i")
             self._at += max(0, length)
 
     def _elements(self, count: int) -> range:
@@ -69,7 +69,7 @@ class _ElementCounter:
             raise DecodeError("the message has too many array elements")
         return range(count)
 
-    def _varint(self) -> int:
+    def _read_varint(self) -> int:
         value, self._at = read_uvarint(self._data, self._at)
         return value
 

@@ -63,7 +63,7 @@ class ExportedRow(_CommonFields, total=False):
 
 def exported_row(row: Row) -> ExportedRow:
     """Convert a captured request or connection event to a JSON-serializable dict."""
-    exported: ExportedRow = _plain(_object_of(row))
+    exported: ExportedRow = _plain(_export_row(row))
     return exported
 
 
@@ -101,7 +101,7 @@ def export_rows(rows: Sequence[Row], path: Path, *, replaces: bool = True) -> No
         write(rows, file)
 
 
-def _object_of(row: Row) -> ExportedRow:
+def _export_row(row: Row) -> ExportedRow:
     connection, say = row.connection, Voice()
     described: ExportedRow = {
         "time": datetime.fromtimestamp(row.at_ms / 1000, UTC).isoformat(timespec="microseconds"),

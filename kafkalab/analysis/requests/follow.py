@@ -66,7 +66,7 @@ def follow_record(rows: Sequence[Row], topic: str, partition: int, offset: int) 
     checksums: set[int] = set()
     undecided: dict[tuple[int, int], Row] = {}  # connection -> last fetch, if it may contain the record
     committed: set[tuple[str, ...]] = set()
-    for row, facts in _of_partition(rows, topic, partition):
+    for row, facts in _partition_rows(rows, topic, partition):
         if row.api_key == ApiKey.PRODUCE:
             for batch in facts.batches:
                 attempts.setdefault(batch.header.crc, []).append(row)
@@ -108,7 +108,7 @@ def follow_rebalance(rows: Sequence[Row], row: Row) -> list[Row]:
     def begins_another(episode: Sequence[Row], step: Row) -> bool:
         if step.arrived_ms - max(earlier.ended_ms for earlier in episode) > REBALANCE_PAUSE_MS:
             return True
-        return _asks_for_change(step) and any(map(_completes_change, episode))
+        return _requests_change(step) and any(map(_completes_change, episode))
 
     return _episode_at(steps, row, begins_another)
 
@@ -136,7 +136,7 @@ def follow_transaction(rows: Sequence[Row], row: Row) -> list[Row]:
     return [other for other in rows if other in chosen]
 
 
-def _of_partition(rows: Iterable[Row], topic: str, partition: int) -> Iterator[tuple[Row, PartitionFacts]]:
+def _partition_rows(rows: Iterable[Row], topic: str, partition: int) -> Iterator[tuple[Row, PartitionFacts]]:
     for row in rows:
         if row.api_key in _RECORD_APIS and topic in row.topics:
             yield from ((row, facts) for facts in partitions_of(row) if (facts.topic, facts.partition) == (topic, partition))
@@ -157,7 +157,7 @@ def _has_member_epoch(step: Row) -> bool:
     return step.role is ApiRole.HEARTBEAT and step.api_key != ApiKey.HEARTBEAT
 
 
-def _asks_for_change(step: Row) -> bool:
+def _requests_change(step: Row) -> bool:
     if _has_member_epoch(step):
         return getattr(step.decoded_request, "member_epoch", 1) <= 0
     return step.api_key != ApiKey.SYNC_GROUP

@@ -83,12 +83,12 @@ class RequestHistory:
             if row.api_key == _PRODUCE:
                 self._retries.read(row)
             elif self._keeps_rows and row.api_key in _GROUP_APIS:
-                self._note_membership(row)
+                self._record_membership(row)
         if self._keeps_rows:
             merged(self.rows, finished)
         return HistoryChange(finished, has_dropped)
 
-    def _note_membership(self, row: Row) -> None:
+    def _record_membership(self, row: Row) -> None:
         for group in row.groups:
             self._memberships.setdefault(row.sender, {}).setdefault(group, set()).update(row.topics)
         if len(self._memberships) > MEMBERSHIPS_MAX:

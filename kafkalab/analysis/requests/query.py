@@ -139,7 +139,7 @@ def _alternatives(key: str, sign: str | None, value: str) -> list[str]:
     return [alternative.replace('"', "") for alternative in re.findall(_VALUE, value) if alternative]
 
 
-def _unknown(complaint: str, name: str, choices: Iterable[str]) -> InvalidRequestFilter:
+def _unknown_name_error(complaint: str, name: str, choices: Iterable[str]) -> InvalidRequestFilter:
     return InvalidRequestFilter(complaint.format(name=name, nearest=nearest(name, choices)))
 
 
@@ -188,12 +188,12 @@ def api_keys_named(pattern: str) -> set[int]:
 def _term(key: str, sign: str, value: str) -> _Term:
     key = "broker" if key.lower() == "node" else key.lower() if key.lower() in KEYS else key
     if not key:
-        return _word(value)
+        return _word_term(value)
     if key in _NUMBERS:
         number_of, compare, bound = _NUMBERS[key], _COMPARISONS[sign], _number(key, value)
         return _Term(lambda row: (number := number_of(row)) is not None and compare(number, bound), key if sign == "=" else "")
     if key not in KEYS:
-        return _field(key, sign, value)
+        return _field_term(key, sign, value)
     if sign != "=":
         raise InvalidRequestFilter(translatable("“{key}” is not a numeric field. Use {key}:{value} instead.").format(key=key, value=value))
     if key in _NAMES:
@@ -205,12 +205,12 @@ def _term(key: str, sign: str, value: str) -> _Term:
         return _Term(lambda row: row.api_key in api_keys, key)
     if key == "is":
         if value.lower() not in STATES:
-            raise _unknown(translatable("Unknown state “{name}”. Did you mean {nearest}?"), value, STATES)
+            raise _unknown_name_error(translatable("Unknown state “{name}”. Did you mean {nearest}?"), value, STATES)
         return _Term(STATES[value.lower()])
-    return _error(value) if key == "error" else _record(value.encode(errors="replace"))
+    return _error(value) if key == "error" else _record_term(value.encode(errors="replace"))
 
 
-def _word(word: str) -> _Term:
+def _word_term(word: str) -> _Term:
     """Build the filter term for a bare word (one without a key). Unless the word is an API name, it is matched as a substring against the
     names in the request.
     """
@@ -267,7 +267,7 @@ def _error(name: str) -> _Term:
     )
 
 
-def _record(text: bytes) -> _Term:
+def _record_term(text: bytes) -> _Term:
     def has_text(row: Row) -> bool:
         return any(
             text in (record.key or b"") or text in (record.value or b"") for facts in partitions_of(row) for record in facts.records()
@@ -280,7 +280,7 @@ def _record(text: bytes) -> _Term:
 # --- fields --------------------------------------------------------------------------------------
 
 
-def _field(key: str, sign: str, text: str) -> _Term:
+def _field_term(key: str, sign: str, text: str) -> _Term:
     """Build a filter term that matches a field at any depth of the request or response. The prefix ``request.`` or ``response.`` limits the
     search to that message.
     """
@@ -306,10 +306,10 @@ def _field(key: str, sign: str, text: str) -> _Term:
                     return True
         return False
 
-    return _Term(_remembering(test, name, sides), decodes=True)
+    return _Term(_cached_by_prefix(test, name, sides), decodes=True)
 
 
-def _remembering(test: Test, name: str, sides: Sequence[bool]) -> Test:
+def _cached_by_prefix(test: Test, name: str, sides: Sequence[bool]) -> Test:
     """Cache the predicate's result for a top-level field such as ``acks``.
 
     The cache is keyed by the request's leading bytes, which rarely change between requests from the same client.
@@ -346,7 +346,7 @@ def _known_field(name: str) -> str:
             )
             if name in names:
                 return name
-    raise _unknown(translatable("Unknown message field “{name}”. Did you mean {nearest}?"), name, sorted(names))
+    raise _unknown_name_error(translatable("Unknown message field “{name}”. Did you mean {nearest}?"), name, sorted(names))
 
 
 def _leaves(layout: Layout) -> Iterator[tuple[str, tuple[str, ...]]]:

@@ -141,14 +141,14 @@ class _BatchTreeBuilder:
         place = next((number for number, (_, record) in enumerate(found) if record.offset >= self._offset), len(found))
         first, end = max(0, place - NEIGHBOURS_MAX), place + NEIGHBOURS_MAX + 1
         if first:
-            yield self._others(first, say.tr("not shown"), found[0][0], found[first][0])
+            yield self._omitted_records_node(first, say.tr("not shown"), found[0][0], found[first][0])
         yield from (self._record(start, record) for start, record in found[first:end])
         if end < len(found):
-            yield self._others(len(found) - end, say.tr("not shown"), found[end][0], at)
+            yield self._omitted_records_node(len(found) - end, say.tr("not shown"), found[end][0], at)
         if len(found) < header.record_count:
-            yield self._others(header.record_count - len(found), say.tr("not readable"), at, len(self._records.data))
+            yield self._omitted_records_node(header.record_count - len(found), say.tr("not readable"), at, len(self._records.data))
 
-    def _others(self, count: int, why: str, start: int, end: int) -> FieldNode:
+    def _omitted_records_node(self, count: int, why: str, start: int, end: int) -> FieldNode:
         say = self._say
         return self._node("…", say.trn("{n} record", "{n} records", count), why, start, end)
 

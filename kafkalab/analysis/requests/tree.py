@@ -127,7 +127,7 @@ class _TreeBuilder:
         value, start, end = span.value, span.start, span.end
         if value is not None and span.is_array:
             elements = [self._node(name, child)._replace(name=f"[{index}]") for index, child in enumerate(span.children)]
-            return FieldNode(name, _shown_list([element.text for element in elements]), "", start, end, elements)
+            return FieldNode(name, _format_list([element.text for element in elements]), "", start, end, elements)
         if value is not None and span.field.message is not None:
             children = self._fields(span.children)
             title = next(
@@ -163,7 +163,7 @@ class _TreeBuilder:
         if isinstance(value, bytes) and api_key in (ApiKey.JOIN_GROUP, ApiKey.SYNC_GROUP, ApiKey.DESCRIBE_GROUPS):
             is_assignment = name.endswith("assignment")
             names = [f"{t}-{p}" for t, p in assigned_partitions(value)] if is_assignment else sorted(subscribed_topics(value) or ())
-            return _shown_list(names)
+            return _format_list(names)
         if type(value) is not int:
             return ""
         asks_for_offset = name == "timestamp" and api_key == ApiKey.LIST_OFFSETS and not self._is_response
@@ -258,7 +258,7 @@ class _TreeBuilder:
             FieldNode("timestamp", str(record.timestamp), local_time(record.timestamp), whole[0], key[0], value=record.timestamp),
             FieldNode("key", shown_value(record.key), "", *key, (), record.key, record, self._topic),
             FieldNode("value", shown_value(record.value), "", *value, (), record.value, record, self._topic),
-            FieldNode("headers", _shown_list([node.name for node in named]), "", *headers, named, record.headers, record, self._topic),
+            FieldNode("headers", _format_list([node.name for node in named]), "", *headers, named, record.headers, record, self._topic),
         ]
         marker = decode_key(record.key) if is_control else None
         return FieldNode(
@@ -266,7 +266,7 @@ class _TreeBuilder:
         )
 
 
-def _shown_list(texts: Sequence[str]) -> str:
+def _format_list(texts: Sequence[str]) -> str:
     text = ", ".join(filter(None, texts[:TEXT_SHOWN_MAX]))
     return text if len(text) <= TEXT_SHOWN_MAX else text[:TEXT_SHOWN_MAX] + "…"
 

@@ -86,13 +86,13 @@ def asked(row: Row, say: Voice) -> str:
         return say.tr("opened from {address}").format(address=row.connection.address) if row.kind == "opened" else _cause(row, say)
     if row.is_zookeeper:
         parts = _zookeeper_words(row, say, is_response=False)
-        return _listed(parts, say) if row.api == "zk.multi" else ", ".join(filter(None, (_listed(row.paths, say), *parts)))
+        return _format_list(parts, say) if row.api == "zk.multi" else ", ".join(filter(None, (_format_list(row.paths, say), *parts)))
     if row.api_key == ApiKey.SASL_AUTHENTICATE:
         return say.tr("authentication data (not captured)")
     if (request := row.decoded_request) is None:
         return say.tr("cannot be decoded (only the header was captured)")
-    subject = _listed([*filter(None, [row.transactional_id]), *row.groups], say)
-    words = _ASKED[row.api_key](row, request, say) if row.api_key in _ASKED else _listed(row.topics, say)
+    subject = _format_list([*filter(None, [row.transactional_id]), *row.groups], say)
+    words = _ASKED[row.api_key](row, request, say) if row.api_key in _ASKED else _format_list(row.topics, say)
     return ": ".join(filter(None, (subject, words)))
 
 
@@ -108,7 +108,7 @@ def answered(row: Row, say: Voice) -> str:
         words = row.error or ", ".join(_zookeeper_words(row, say, is_response=True)) or say.tr("ok")
     elif (response := row.decoded_response) is not None:
         if row.error_code:
-            words = _listed([_error(row, found) for found in errors_of(row)], say)
+            words = _format_list([_error(row, found) for found in errors_of(row)], say)
         else:
             words = _ANSWERED[row.api_key](row, response, say) if row.api_key in _ANSWERED else ""
         words = words or say.tr("ok")
@@ -216,7 +216,7 @@ def _undelivered(row: Row, say: Voice) -> str:
     return say.tr("no response: {cause}").format(cause=_cause(row, say))
 
 
-def _listed(items: Iterable[str], say: Voice) -> str:
+def _format_list(items: Iterable[str], say: Voice) -> str:
     every = list(dict.fromkeys(items))
     named = ", ".join(every[:ITEMS_NAMED_MAX])
     more = len(every) - ITEMS_NAMED_MAX
@@ -242,7 +242,7 @@ def _generation(generation: int, say: Voice) -> str:
 
 
 def _assigned(pairs: Iterable[tuple[str, int]], say: Voice) -> str:
-    names = _listed((f"{topic}-{partition}" for topic, partition in pairs), say)
+    names = _format_list((f"{topic}-{partition}" for topic, partition in pairs), say)
     return say.tr("assigned {partitions}").format(partitions=names) if names else say.tr("assigned no partitions")
 
 
@@ -251,7 +251,7 @@ def _assigned(pairs: Iterable[tuple[str, int]], say: Voice) -> str:
 
 def _request_produce(row: Row, request: ProduceRequest, say: Voice) -> str:
     partitions = partitions_of(row)
-    return f"{_listed(map(str, partitions), say)}, {_records(partitions, say)}"
+    return f"{_format_list(map(str, partitions), say)}, {_records(partitions, say)}"
 
 
 def _request_fetch(row: Row, request: FetchRequest, say: Voice) -> str:
@@ -259,32 +259,32 @@ def _request_fetch(row: Row, request: FetchRequest, say: Voice) -> str:
     known = [text.format(partition=part, offset=say.number(part.asked_offset)) for part in partitions_of(row) if part.asked_offset >= 0]
     if request.session_id and request.session_epoch < 0 and not known:
         return say.tr("closes its fetch session")
-    return _listed(known, say) or (say.tr("partitions in the fetch session") if request.session_epoch > 0 else "")
+    return _format_list(known, say) or (say.tr("partitions in the fetch session") if request.session_epoch > 0 else "")
 
 
 def _request_list_offsets(row: Row, request: ListOffsetsRequest, say: Voice) -> str:
     def place(timestamp: int) -> str:
         return say.tr(LISTED_OFFSETS[timestamp]) if timestamp in LISTED_OFFSETS else say.tr("timestamp {time}").format(time=timestamp)
 
-    return _listed((f"{part}: {place(part.asked_offset)}" for part in partitions_of(row)), say)
+    return _format_list((f"{part}: {place(part.asked_offset)}" for part in partitions_of(row)), say)
 
 
 def _request_commit(row: Row, request: OffsetCommitRequest | TxnOffsetCommitRequest, say: Voice) -> str:
-    return _listed((f"{part} → {say.number(part.asked_offset)}" for part in partitions_of(row)), say)
+    return _format_list((f"{part} → {say.number(part.asked_offset)}" for part in partitions_of(row)), say)
 
 
 def _request_metadata(row: Row, request: MetadataRequest, say: Voice) -> str:
     is_for_all = request.topics is None or (row.version == 0 and not request.topics)
-    return say.tr("all topics") if is_for_all else _listed(row.topics, say) or say.tr("brokers only")
+    return say.tr("all topics") if is_for_all else _format_list(row.topics, say) or say.tr("brokers only")
 
 
 def _request_join(row: Row, request: JoinGroupRequest, say: Voice) -> str:
-    words = say.tr("joins and subscribes to {topics}").format(topics=_listed(row.topics, say) or request.protocol_type)
+    words = say.tr("joins and subscribes to {topics}").format(topics=_format_list(row.topics, say) or request.protocol_type)
     return f"{words} ({request.reason})" if request.reason else words
 
 
 def _request_leave(row: Row, request: LeaveGroupRequest, say: Voice) -> str:
-    reasons = _listed((member.reason for member in request.members if member.reason), say)
+    reasons = _format_list((member.reason for member in request.members if member.reason), say)
     return say.tr("leaves the group") + (f" ({reasons})" if reasons else "")
 
 
@@ -293,7 +293,7 @@ def _request_member_heartbeat(
 ) -> str:
     if request.member_epoch == 0:
         return say.tr("joins and subscribes to {topics}").format(
-            topics=_listed(row.topics, say) or getattr(request, "subscribed_topic_regex", "") or ""
+            topics=_format_list(row.topics, say) or getattr(request, "subscribed_topic_regex", "") or ""
         )
     return say.tr("leaves the group") if request.member_epoch < 0 else say.tr("epoch {epoch}").format(epoch=request.member_epoch)
 
@@ -302,7 +302,9 @@ def _request_streams_heartbeat(row: Row, request: StreamsGroupHeartbeatRequest, 
     if request.member_epoch:
         return _request_member_heartbeat(row, request, say)
     parts = () if request.topology is None else request.topology.subtopologies
-    return say.tr("joins and subscribes to {topics}").format(topics=_listed((topic for part in parts for topic in part.source_topics), say))
+    return say.tr("joins and subscribes to {topics}").format(
+        topics=_format_list((topic for part in parts for topic in part.source_topics), say)
+    )
 
 
 def _offsets(ranges: Any, say: Voice) -> str:
@@ -319,17 +321,19 @@ def _request_share(row: Row, request: ShareFetchRequest | ShareAcknowledgeReques
         for batch in part.acknowledgement_batches
     )
     session = {0: say.tr("opens its share session"), -1: say.tr("closes its share session")}.get(request.share_session_epoch)
-    return "; ".join(filter(None, (_listed(acknowledged, say), session)))
+    return "; ".join(filter(None, (_format_list(acknowledged, say), session)))
 
 
 def _request_configs(row: Row, request: AlterConfigsRequest | IncrementalAlterConfigsRequest, say: Voice) -> str:
-    return _listed((f"{resource.resource_name} {entry.name}".strip() for resource in request.resources for entry in resource.configs), say)
+    return _format_list(
+        (f"{resource.resource_name} {entry.name}".strip() for resource in request.resources for entry in resource.configs), say
+    )
 
 
 def _request_push(row: Row, request: LeaderAndIsrRequest | StopReplicaRequest | UpdateMetadataRequest, say: Voice) -> str:
     partitions = (f"{topic.topic_name}-{state.partition_index}" for topic in request.topic_states for state in topic.partition_states)
     epoch = say.tr("epoch {epoch}").format(epoch=request.controller_epoch)
-    return f"{epoch}: {_listed(partitions, say) or say.tr('brokers only')}"
+    return f"{epoch}: {_format_list(partitions, say) or say.tr('brokers only')}"
 
 
 _Words = Callable[[Row, Any, Voice], str]
@@ -342,7 +346,7 @@ _ASKED: Final[dict[int, _Words]] = {
     ApiKey.CONTROLLED_SHUTDOWN: lambda row, request, say: say.node(request.broker_id),
     ApiKey.OFFSET_COMMIT: _request_commit,
     ApiKey.TXN_OFFSET_COMMIT: _request_commit,
-    ApiKey.OFFSET_FETCH: lambda row, request, say: _listed(map(str, partitions_of(row)), say),
+    ApiKey.OFFSET_FETCH: lambda row, request, say: _format_list(map(str, partitions_of(row)), say),
     ApiKey.JOIN_GROUP: _request_join,
     ApiKey.SYNC_GROUP: lambda row, request, say: _generation(request.generation_id, say),
     ApiKey.HEARTBEAT: lambda row, request, say: _generation(request.generation_id, say),
@@ -358,7 +362,7 @@ _ASKED: Final[dict[int, _Words]] = {
     ApiKey.END_TXN: lambda row, request, say: "commit" if request.committed else "abort",
     ApiKey.ALTER_CONFIGS: _request_configs,
     ApiKey.INCREMENTAL_ALTER_CONFIGS: _request_configs,
-    ApiKey.DESCRIBE_CONFIGS: lambda row, request, say: _listed((resource.resource_name for resource in request.resources), say),
+    ApiKey.DESCRIBE_CONFIGS: lambda row, request, say: _format_list((resource.resource_name for resource in request.resources), say),
     ApiKey.ENVELOPE: lambda row, request, say: getattr(API_SPECS.get(int.from_bytes(request.request_data[:2])), "name", ""),
 }
 
@@ -381,14 +385,16 @@ def _response_offsets(row: Row, response: ProduceResponse | ListOffsetsResponse 
     partitions.sort(key=lambda part: (part.topic, part.partition) not in earlier)
     offsets = [_offset(part.offset, earlier.get((part.topic, part.partition)), say) for part in partitions]
     return (
-        offsets[0] if len(offsets) == 1 else _listed((f"{part}: {offset}" for part, offset in zip(partitions, offsets, strict=True)), say)
+        offsets[0]
+        if len(offsets) == 1
+        else _format_list((f"{part}: {offset}" for part, offset in zip(partitions, offsets, strict=True)), say)
     )
 
 
 def _response_fetch(row: Row, response: FetchResponse, say: Voice) -> str:
     partitions = partitions_of(row)
     if with_records := [part for part in partitions if part.batches or part.is_cut]:
-        return f"{_listed(map(str, with_records), say)}, {_records(with_records, say)}"
+        return f"{_format_list(map(str, with_records), say)}, {_records(with_records, say)}"
     if any(part.records for topic in response.responses for part in topic.partitions):
         return say.tr("records (not captured)")
     if getattr(row.decoded_request, "isolation_level", 0) and any(0 <= part.last_stable_offset < part.offset for part in partitions):
@@ -406,7 +412,7 @@ def _response_share_fetch(row: Row, response: ShareFetchResponse, say: Voice) ->
         for part in topic.partitions
         for acquired in part.acquired_records
     )
-    return _listed(acquired, say) or say.tr("no records")
+    return _format_list(acquired, say) or say.tr("no records")
 
 
 def _response_metadata(row: Row, response: MetadataResponse, say: Voice) -> str:
@@ -431,7 +437,7 @@ def _response_member_heartbeat(row: Row, response: ConsumerGroupHeartbeatRespons
 
 def _response_streams_heartbeat(row: Row, response: StreamsGroupHeartbeatResponse, say: Voice) -> str:
     tasks = (f"{ids.subtopology_id}_{partition}" for ids in response.active_tasks or () for partition in ids.partitions)
-    return _listed((status.status_detail for status in response.status or ()), say) or _listed(tasks, say)
+    return _format_list((status.status_detail for status in response.status or ()), say) or _format_list(tasks, say)
 
 
 def _response_producer_id(row: Row, response: InitProducerIdResponse | EndTxnResponse, say: Voice) -> str:
@@ -445,7 +451,7 @@ _ANSWERED: Final[dict[int, _Words]] = {
     ApiKey.OFFSET_FETCH: _response_offsets,
     ApiKey.FETCH: _response_fetch,
     ApiKey.METADATA: _response_metadata,
-    ApiKey.FIND_COORDINATOR: lambda row, response, say: _listed(
+    ApiKey.FIND_COORDINATOR: lambda row, response, say: _format_list(
         (say.node(coordinator.node_id) for coordinator in response.coordinators or [response]), say
     ),
     ApiKey.JOIN_GROUP: _response_join,

@@ -25,7 +25,7 @@ _WITHOUT_RESPONSE: Final = frozenset({Effect.DROP_REQUEST, Effect.DROP_RESPONSE,
 
 def trace_entry(tracer: Tracer, entry: LedgerEntry) -> None:
     """Extend the causal chain with the broker actions that led to a ledger entry, and with the causes of those actions."""
-    facts = _Facts(tracer, entry)
+    facts = _EntryChainBuilder(tracer, entry)
     {
         "lost": facts.lost,
         "duplicated": facts.duplicated,
@@ -46,7 +46,7 @@ def _client_name(step: LedgerStep) -> str:
     return step.application if step.application and is_default_client_id(step.client_id) else step.client_id
 
 
-class _Facts:
+class _EntryChainBuilder:
     """Builds the causal chain for one ledger entry. There is one method for each kind of entry."""
 
     def __init__(self, tracer: Tracer, entry: LedgerEntry) -> None:
@@ -55,7 +55,7 @@ class _Facts:
         self._node = tracer.say.node(entry.step.node_id)
         self._last_ms = max(entry.last_ms, entry.step.at_ms)
 
-    def _own(
+    def _add_entry_step(
         self, headline: str, *details: str, step: LedgerStep | None = None, reason: str = "", request: ProduceMark | None = None
     ) -> None:
         """Add the step that describes the ledger entry itself, including its offset range."""
@@ -64,7 +64,7 @@ class _Facts:
         offsets = range(entry.start_offset, entry.end_offset)
         self._add(step or entry.step, headline, place, *details, offsets=offsets, reason=reason, request=request)
 
-    def _other(self, headline: str, *details: str) -> None:
+    def _add_related_step(self, headline: str, *details: str) -> None:
         entry = self._entry
         if entry.other.at_ms >= 0:
             place = f"{entry.topic}-{entry.partition} @ {self._say.number(entry.other.offset)}"
@@ -76,7 +76,7 @@ class _Facts:
         thing = Thing(step.node_id, self._entry.topic, self._entry.partition, offsets=offsets)
         self._tracer.add(ChainStep(step.at_ms, headline, tuple(filter(None, (*details, reason))), thing, reason=reason, request=request))
 
-    def _as_last(self) -> LedgerStep:
+    def _last_step(self) -> LedgerStep:
         """Return the ledger entry's ``step``, with its timestamp moved forward if necessary so that it sorts last in the causal chain."""
         own = self._entry.step
         return own._replace(at_ms=max([own.at_ms, *(step.at_ms for step in self._tracer.chain().steps)]))
@@ -105,9 +105,9 @@ class _Facts:
             client=self._client,
             acks="all" if entry.acks < 0 else entry.acks,
         )
-        self._own(headline, say.tr("epoch {epoch}").format(epoch=old.leader_epoch), step=old)
+        self._add_entry_step(headline, say.tr("epoch {epoch}").format(epoch=old.leader_epoch), step=old)
         if entry.cause == "not_on_disk":
-            self._restart()
+            self._trace_restart()
         elections = [
             change
             for change in tracer.changes(entry.topic, entry.partition, new.at_ms + ONE_COMMIT_MS)
@@ -121,23 +121,23 @@ class _Facts:
         text = say.tr("{node} became the leader without the records starting at offset {offset}")
         self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
         if new.node_id != old.node_id:
-            self._truncation(max(began.at_ms, self._last_ms))
+            self._trace_truncation(max(began.at_ms, self._last_ms))
 
-    def _restart(self) -> None:
+    def _trace_restart(self) -> None:
         entry, history = self._entry, self._history
         node_id, span = entry.step.node_id, (entry.step.at_ms, entry.other.at_ms)
         if not self._tracer.trace(*history.find(ev.NodeStarted, *span, lambda event: event.node_id == node_id)[:1]):
             self._tracer.missing(span[1], self._say.tr("No restart of {node} was recorded.").format(node=self._node))
-        self._tracer.tell(*history.find(ev.LogRecovered, *span, self._is_of_replica)[:1])
+        self._tracer.tell(*history.find(ev.LogRecovered, *span, self._matches_replica)[:1])
 
-    def _is_of_replica(self, event: ev.LogRecovered | ev.LogTruncated) -> bool:
+    def _matches_replica(self, event: ev.LogRecovered | ev.LogTruncated) -> bool:
         entry = self._entry
         return (event.node_id, event.topic, event.partition) == (entry.step.node_id, entry.topic, entry.partition)
 
-    def _truncation(self, known_ms: float) -> None:
+    def _trace_truncation(self, known_ms: float) -> None:
         entry, history = self._entry, self._history
         cuts = history.find(
-            ev.LogTruncated, self._last_ms, inf, lambda event: self._is_of_replica(event) and event.to_offset < entry.end_offset
+            ev.LogTruncated, self._last_ms, inf, lambda event: self._matches_replica(event) and event.to_offset < entry.end_offset
         )
         if not cuts:
             text = self._say.tr("So far, {node} has not reported truncating these records.")
@@ -153,14 +153,14 @@ class _Facts:
 
     def duplicated(self) -> None:
         say, entry = self._say, self._entry
-        self._other(say.tr("{node} appended the first copy").format(node=say.node(entry.other.node_id)))
-        self._failure(entry.other)
+        self._add_related_step(say.tr("{node} appended the first copy").format(node=say.node(entry.other.node_id)))
+        self._trace_failure(entry.other)
         self._retry()
 
     def reordered(self) -> None:
         say, entry = self._say, self._entry
-        self._failure(entry.other._replace(at_ms=entry.failed_ms, offset=-1))
-        self._other(say.tr("{node} appended a batch that was sent later").format(node=say.node(entry.other.node_id)))
+        self._trace_failure(entry.other._replace(at_ms=entry.failed_ms, offset=-1))
+        self._add_related_step(say.tr("{node} appended a batch that was sent later").format(node=say.node(entry.other.node_id)))
         self._retry()
 
     def in_doubt(self) -> None:
@@ -172,9 +172,11 @@ class _Facts:
             node=self._node,
             client=self._client,
         )
-        self._own(headline, reason=say.tr("with acks=0 the producer does not wait for a response") if entry.cause == "acks_0" else "")
+        self._add_entry_step(
+            headline, reason=say.tr("with acks=0 the producer does not wait for a response") if entry.cause == "acks_0" else ""
+        )
         if entry.cause != "acks_0":
-            self._failure(entry.step)
+            self._trace_failure(entry.step)
 
     def _retry(self) -> None:
         say, entry = self._say, self._entry
@@ -188,9 +190,9 @@ class _Facts:
         reason = "" if entry.is_idempotent else say.tr("the producer is not idempotent")
         # Force this step to sort last. The failed response and the append are timestamped separately, so a quick retry can appear to
         # precede the failure.
-        self._own(headline, step=self._as_last(), reason=reason, request=self._request(entry.step))
+        self._add_entry_step(headline, step=self._last_step(), reason=reason, request=self._request(entry.step))
 
-    def _failure(self, attempt: LedgerStep) -> None:
+    def _trace_failure(self, attempt: LedgerStep) -> None:
         """Extend the causal chain with steps that explain what happened to a produce attempt's response."""
         tracer, history, say, entry = self._tracer, self._history, self._say, self._entry
         failed_ms = max(entry.failed_ms, attempt.at_ms)
@@ -212,14 +214,14 @@ class _Facts:
             causes += absences(history, attempt.node_id, span[0], failed_ms + ONE_COMMIT_MS)
             causes += link_faults(history, attempt.node_id, [CLIENTS], *span)
         if not causes:
-            causes += self._held_up_by(attempt.node_id, *span)
+            causes += self._delaying_events(attempt.node_id, *span)
         if not tracer.trace(*causes):
             tracer.missing(failed_ms, say.tr("No recorded fault explains why this attempt failed."))
         text = say.tr("{client} received {error}") if entry.error else say.tr("{client} received no response")
         thing = Thing(attempt.node_id, client_id=entry.client_id, application=entry.application)
         tracer.add(ChainStep(failed_ms, text.format(client=self._client, error=entry.error), thing=thing, request=self._request(attempt)))
 
-    def _held_up_by(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
+    def _delaying_events(self, leader_id: int, since_ms: float, until_ms: float) -> list[ev.Event]:
         """Return the events that may have delayed a produce attempt.
 
         These are the partition changes around that time, and any faults that kept followers from replicating an acks=all write.
@@ -241,31 +243,31 @@ class _Facts:
         tracer, say, entry = self._tracer, self._say, self._entry
         headline = say.trn("{client} fetched {n} record again", "{client} fetched {n} records again", entry.records, client=self._client)
         if entry.cause == "not_accepted":
-            self._reset()
-            self._own(headline, reason=say.tr("no member of the share group had accepted the records"))
+            self._trace_reset()
+            self._add_entry_step(headline, reason=say.tr("no member of the share group had accepted the records"))
             return
-        self._last_fetch()
-        has_cause = self._reset()
+        self._add_last_fetch()
+        has_cause = self._trace_reset()
         if entry.cause == "new_consumer":
             has_cause |= entry.other.at_ms >= 0 and tracer.rebalances(entry.group, entry.other.at_ms, entry.step.at_ms)
             if not has_cause:
                 tracer.missing(entry.step.at_ms, say.tr("No rebalance or reset was recorded between the two fetches."))
         is_new = entry.cause == "new_consumer"
-        self._own(
+        self._add_entry_step(
             headline,
             reason=say.tr("the consumer started at the committed offset") if is_new else say.tr("the consumer changed its position"),
         )
 
     def skipped(self) -> None:
         say, entry = self._say, self._entry
-        self._last_fetch()
+        self._add_last_fetch()
         if entry.cause == "deleted":
             trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
             text = say.tr("the log start offset advanced past these records")
-        elif entry.start_offset < entry.other.offset and self._tracer.trace(self._loss()):
+        elif entry.start_offset < entry.other.offset and self._tracer.trace(self._truncating_election()):
             text = say.tr("these records were written at offsets that the group had already fetched before the original records were lost")
         else:
-            self._reset()
+            self._trace_reset()
             text = (
                 say.tr("an offset past these records was committed")
                 if entry.cause == "commit"
@@ -275,9 +277,9 @@ class _Facts:
             "{n} record was never delivered to {group}", "{n} records were never delivered to {group}", entry.records, group=entry.group
         )
         # Force this step to sort last, because the ledger's timestamp for a deletion or reset may precede the event's timestamp.
-        self._own(headline, step=self._as_last(), reason=text)
+        self._add_entry_step(headline, step=self._last_step(), reason=text)
 
-    def _loss(self) -> ev.PartitionChanged | None:
+    def _truncating_election(self) -> ev.PartitionChanged | None:
         """Find the leader election that caused records already read by the group to be truncated.
 
         Use the first election after the group's last fetch, preferring unclean elections. The election can be later than the ledger entry's
@@ -291,12 +293,12 @@ class _Facts:
         ]
         return min(elections, key=lambda change: change.election != "unclean", default=None)
 
-    def _last_fetch(self) -> None:
+    def _add_last_fetch(self) -> None:
         say, entry = self._say, self._entry
         text = say.tr("{client} had fetched the records before offset {offset}")
-        self._other(text.format(client=_client_name(entry.other) or entry.group, offset=say.number(entry.other.offset)))
+        self._add_related_step(text.format(client=_client_name(entry.other) or entry.group, offset=say.number(entry.other.offset)))
 
-    def _reset(self) -> bool:
+    def _trace_reset(self) -> bool:
         entry = self._entry
 
         def moves_partition(reset: ev.OffsetsReset) -> bool:

@@ -40,7 +40,7 @@ def trace_error(tracer: Tracer, given: GivenError, node_id: int) -> None:
     if isinstance(rule_id := numbers.get(RULE_NUMBER), int):
         tracer.rule(rule_id, at_ms)
         return
-    topic, partition = _partition_in(str(numbers.get("coordinator_partition", "")) if error in _OF_COORDINATORS else given.subject)
+    topic, partition = _parse_partition(str(numbers.get("coordinator_partition", "")) if error in _OF_COORDINATORS else given.subject)
     if error in _SETTINGS:
         tracer.tell(tracer.setting(topic, _SETTINGS[error], at_ms))
     if awaited := ids("coordinator_awaited") if error in _OF_COORDINATORS else ids("awaited") if error == "REQUEST_TIMED_OUT" else ():
@@ -100,6 +100,6 @@ def _trace_last_rebalance(tracer: Tracer, group_id: str, at_ms: float) -> None:
         tracer.missing(at_ms, tracer.say.tr("No earlier rebalance was recorded for this group."))
 
 
-def _partition_in(subject: str) -> tuple[str, int]:
+def _parse_partition(subject: str) -> tuple[str, int]:
     topic, _, number = subject.rpartition("-")
     return (topic, int(number)) if number.isascii() and number.isdecimal() and len(number) < 11 else (subject, -1)

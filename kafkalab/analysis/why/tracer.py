@@ -94,7 +94,7 @@ class Tracer:
     def _add_event(self, event: ev.Event) -> None:
         words = words_of(event, self.say)
         reason = ", ".join(words.details) if _needs_details(event) else ""
-        step = ChainStep(event.at_ms, words.headline, words.details, _thing_of(event), event, reason=reason)
+        step = ChainStep(event.at_ms, words.headline, words.details, _subject_of(event), event, reason=reason)
         self._steps.append((min(event.at_ms, self._effect_ms), step))
 
     def _trace_causes(self, event: ev.Event) -> None:
@@ -370,7 +370,7 @@ def _needs_details(event: ev.Event) -> bool:
     return is_unclean or isinstance(event, ev.NodeKilled | ev.NodeCrashed | ev.SegmentsDeleted | ev.SettingsChanged)
 
 
-def _thing_of(event: ev.Event) -> Thing:
+def _subject_of(event: ev.Event) -> Thing:
     match event:
         case ev.LinkCut() | ev.LinkImpaired() | ev.LinkHealed():
             return Thing(event.target if event.source == CLIENTS else event.source)

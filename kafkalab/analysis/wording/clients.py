@@ -55,7 +55,7 @@ def _request_failed(event: ev.RequestFailed, say: Voice) -> Words:
     return Words(text.format(name=say.node(event.node_id), api=event.api), event.detail)
 
 
-def _consumer_protocol_refused(event: ev.ConsumerProtocolRefused, say: Voice) -> Words:
+def _consumer_protocol_rejected(event: ev.ConsumerProtocolRefused, say: Voice) -> Words:
     text = say.tr("{client} cannot join {group_id} with group.protocol={protocol}")
     client = event.client_id or say.tr("a client")
     return Words(text.format(client=client, group_id=event.group_id, protocol=event.protocol), say.message(event.cause))
@@ -75,7 +75,7 @@ WORDINGS: Final[Wordings] = {
     SchemaNotFound: Wording(_schema_not_found),
     ev.HandshakeFailed: Wording(_handshake_failed),
     ev.BadInput: Wording(_bad_input),
-    ev.ConsumerProtocolRefused: Wording(_consumer_protocol_refused, logging.WARNING),
+    ev.ConsumerProtocolRefused: Wording(_consumer_protocol_rejected, logging.WARNING),
     # Use DEBUG, because the router already logs this error with its traceback.
     ev.RequestFailed: Wording(_request_failed, logging.DEBUG),
 }

@@ -11,7 +11,7 @@ from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 _PRESENCES: Final = {"in_service": translatable("online"), "fenced": translatable("fenced"), "unreached": translatable("unreachable")}
 
 
-def _contact_made(event: ContactMade, say: Voice) -> Words:
+def _connected(event: ContactMade, say: Voice) -> Words:
     gaps = (f"{gap(api, say)} ({error})" for api, error in event.gaps)
     cluster_id = say.tr("cluster id {id}").format(id=event.cluster_id or "–")
     return Words(say.tr("connected to {address}").format(address=say.cluster), cluster_id, *gaps)
@@ -22,12 +22,12 @@ def gap(api: str, say: Voice) -> str:
     return say.tr("data from {api} is not available").format(api=api)
 
 
-def _contact_lost(event: ContactLost, say: Voice) -> Words:
+def _disconnected(event: ContactLost, say: Voice) -> Words:
     return Words(say.tr("no connection to {address}").format(address=say.cluster), say.message(event.cause))
 
 
-def _sighted(event: NodeSighted, say: Voice) -> Words:
+def _presence_changed(event: NodeSighted, say: Voice) -> Words:
     return Words(f"{say.node(event.node_id)}: {say.tr(_PRESENCES[event.presence])}", say.message(event.cause))
 
 
-WORDINGS: Final[Wordings] = {ContactMade: Wording(_contact_made), ContactLost: Wording(_contact_lost), NodeSighted: Wording(_sighted)}
+WORDINGS: Final[Wordings] = {ContactMade: Wording(_connected), ContactLost: Wording(_disconnected), NodeSighted: Wording(_presence_changed)}

@@ -42,7 +42,7 @@ def state_words(state: DriverState, node_id: int, say: Voice) -> str:
     return say.tr("{controller} {activity}").format(controller=say.node(node_id), activity=say.tr(STATE_TEXTS[state]))
 
 
-def _step_began(event: MigrationStepBegan, say: Voice) -> Words:
+def _step_started(event: MigrationStepBegan, say: Voice) -> Words:
     return Words(say.tr("migration: {step}").format(step=step_words(event.step, event.node_ids, say)))
 
 
@@ -61,7 +61,7 @@ def _copied(event: MetadataCopied, say: Voice) -> Words:
 
 
 WORDINGS: Final[Wordings] = {
-    MigrationStepBegan: Wording(_step_began),
+    MigrationStepBegan: Wording(_step_started),
     MigrationStateChanged: Wording(_state_changed),
     MetadataCopied: Wording(_copied),
 }

@@ -33,7 +33,7 @@ def _killed(event: ev.NodeKilled, say: Voice) -> Words:
     return Words(say.tr("{node} killed").format(node=say.node(event.node_id)), say.by(event.cause))
 
 
-def _level_of_end(event: ev.NodeKilled | ev.NodeStopped) -> int:
+def _exit_log_level(event: ev.NodeKilled | ev.NodeStopped) -> int:
     return logging.WARNING if event.cause.startswith("signal") else logging.INFO
 
 
@@ -91,7 +91,7 @@ def _quorum_leader_elected(event: ev.QuorumLeaderElected, say: Voice) -> Words:
     return Words(headline, say.message(event.cause), votes)
 
 
-def _starvation_began(event: StarvationBegan, say: Voice) -> Words:
+def _starvation_started(event: StarvationBegan, say: Voice) -> Words:
     text = say.tr("nodes waited up to {wait} for CPU time, which can cause timeouts, elections and fenced brokers")
     return Words(say.tr("this machine is overloaded"), text.format(wait=say.span(event.wait_ms)))
 
@@ -104,9 +104,9 @@ def _starvation_ended(event: StarvationEnded, say: Voice) -> Words:
 WORDINGS: Final[Wordings] = {
     ev.NodeStarted: Wording(_started),
     ev.BrokersAbsent: Wording(_absent, logging.WARNING),
-    ev.NodeStopped: Wording(_stopped, _level_of_end),
+    ev.NodeStopped: Wording(_stopped, _exit_log_level),
     NodeRemoved: Wording(_removed),
-    ev.NodeKilled: Wording(_killed, _level_of_end),
+    ev.NodeKilled: Wording(_killed, _exit_log_level),
     ev.NodeCrashed: Wording(_crashed, logging.ERROR),
     ev.NodePaused: Wording(_paused),
     ev.NodeResumed: Wording(_resumed),
@@ -117,6 +117,6 @@ WORDINGS: Final[Wordings] = {
     ev.RaftStateChanged: Wording(_raft_state_changed, logging.DEBUG),
     ev.VoteAnswered: Wording(vote_answered, logging.DEBUG),
     ev.QuorumLeaderElected: Wording(_quorum_leader_elected),
-    StarvationBegan: Wording(_starvation_began, logging.WARNING),
+    StarvationBegan: Wording(_starvation_started, logging.WARNING),
     StarvationEnded: Wording(_starvation_ended),
 }

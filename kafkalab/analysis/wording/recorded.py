@@ -8,11 +8,11 @@ from kafkalab.engine.telemetry.recorded import CommandGiven, FailureNoted, Scena
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 
-def _command_given(event: CommandGiven, say: Voice) -> Words:
+def _command_issued(event: CommandGiven, say: Voice) -> Words:
     return Words(say.tr("command: {command}").format(command=say.message(event.text)))
 
 
-def _failure_noted(event: FailureNoted, say: Voice) -> Words:
+def _failure_reported(event: FailureNoted, say: Voice) -> Words:
     return Words(say.tr("failed: {title}").format(title=say.message(event.title)), say.message(event.detail))
 
 
@@ -25,8 +25,8 @@ def _scenario_ended(event: ScenarioEnded, say: Voice) -> Words:
 
 
 WORDINGS: Final[Wordings] = {
-    CommandGiven: Wording(_command_given),
-    FailureNoted: Wording(_failure_noted),
+    CommandGiven: Wording(_command_issued),
+    FailureNoted: Wording(_failure_reported),
     ScenarioStepped: Wording(_scenario_stepped),
     ScenarioEnded: Wording(_scenario_ended),
 }

@@ -52,12 +52,12 @@ class Guard:
 
     def _rejection(self, headers: Headers) -> HTTPException | None:
         host = headers.get("host", "").lower()
-        if not self._is_own(host):
+        if not self._is_allowed_host(host):
             return HTTPException(HTTPStatus.FORBIDDEN, f"The host {host!r} is not allowed. Connect to this server by its IP address.")
         if any(origin.lower() != f"http://{host}" for origin in headers.getlist("origin")):
             return HTTPException(HTTPStatus.FORBIDDEN, "Requests from web pages are not allowed. Remove the Origin header.")
         scheme, _, token = headers.get("authorization", "").partition(" ")
-        if self.passwords and (scheme.lower() != "basic" or not self._is_login(token)):
+        if self.passwords and (scheme.lower() != "basic" or not self._is_valid_login(token)):
             message = "The username or password is missing or wrong. Use HTTP basic authentication."
             return HTTPException(HTTPStatus.UNAUTHORIZED, message, {"WWW-Authenticate": 'Basic realm="KafkaLab"'})
         if self.token is None:
@@ -67,14 +67,14 @@ class Guard:
             return HTTPException(HTTPStatus.UNAUTHORIZED, message, {"WWW-Authenticate": "Bearer"})
         return None
 
-    def _is_login(self, encoded: str) -> bool:
+    def _is_valid_login(self, encoded: str) -> bool:
         try:
             login = base64.b64decode(encoded)
         except ValueError:
             return False
         return any(hmac.compare_digest(login, f"{user}:{password}".encode()) for user, password in self.passwords.items())
 
-    def _is_own(self, host: str) -> bool:
+    def _is_allowed_host(self, host: str) -> bool:
         match = _HOST_HEADER.fullmatch(host)
         if match is None:
             return False

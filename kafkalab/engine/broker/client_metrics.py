@@ -186,7 +186,7 @@ class ClientMetricsManager:
             instance = None
         if instance is None or instance.version < self._version:
             client = _properties(ctx, instance_id) if instance is None else instance.client
-            instance = self._instances[instance_id] = self._subscribed(instance_id, client)
+            instance = self._instances[instance_id] = self._create_instance(instance_id, client)
             ctx.connection.when_closed[self] = partial(self._forget, instance_id)
             if len(self._instances) > INSTANCES_KEPT_MAX:
                 self._instances.popitem(last=False)
@@ -197,7 +197,7 @@ class ClientMetricsManager:
     def _forget(self, instance_id: uuid.UUID) -> None:
         self._instances.pop(instance_id, None)
 
-    def _subscribed(self, instance_id: uuid.UUID, client: Mapping[str, str]) -> _Instance:
+    def _create_instance(self, instance_id: uuid.UUID, client: Mapping[str, str]) -> _Instance:
         own = [subscription for subscription in self._subscriptions.values() if subscription.applies_to(client)]
         metrics = tuple(sorted({name for subscription in own for name in subscription.metrics}))
         if ALL_METRICS in metrics:

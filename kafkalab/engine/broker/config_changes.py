@@ -33,7 +33,7 @@ def handle(services: BrokerServices, ctx: RequestContext[AlterConfigsResponse.Bo
     """Validate every resource, and forward the changes that the controller must apply."""
     resources: Sequence[_Resource] = request.resources
     counts = Counter((resource.resource_type, resource.resource_name) for resource in resources)
-    own_rows = [_own_row(services, request, resource, counts, is_incremental=is_incremental) for resource in resources]
+    own_rows = [_local_result(services, request, resource, counts, is_incremental=is_incremental) for resource in resources]
     remaining = [resource for resource, row in zip(resources, own_rows, strict=True) if row is None]
 
     def respond(decided: Callable[[_Resource], _Row]) -> None:
@@ -71,7 +71,7 @@ def _copy(resource: Any, is_incremental: bool) -> Mapping[str, Any]:
     return {"resource_type": resource.resource_type, "resource_name": resource.resource_name, "configs": configs}
 
 
-def _own_row(
+def _local_result(
     services: BrokerServices, request: _Request, resource: Any, counts: Mapping[tuple[int, str], int], *, is_incremental: bool
 ) -> _Row | None:
     """Return the result for a resource that this broker rejects or changes locally, or None if the change must be forwarded."""

@@ -147,7 +147,11 @@ class ControllerChannel:
         body: EnvelopeRequest.Body = {"request_data": frame, "request_principal": ctx.principal.encode(), "client_host_address": address}
 
         def answered(response: EnvelopeResponse | None) -> None:
-            if response is not None and response.error_code == Errors.NONE and not _is_answer(ctx, api, response.response_data):
+            if (
+                response is not None
+                and response.error_code == Errors.NONE
+                and not _matches_correlation_id(ctx, api, response.response_data)
+            ):
                 refuse(Errors.UNKNOWN_SERVER_ERROR, "The response from the active controller could not be decoded.")
             elif response is None:
                 refuse(Errors.REQUEST_TIMED_OUT, "Timed out waiting for a response from the active controller.")
@@ -172,7 +176,7 @@ def _packed(host: str) -> bytes:
         return bytes(16)
 
 
-def _is_answer(ctx: RequestContext, api: tuple[ApiKey, int], data: bytes | None) -> bool:
+def _matches_correlation_id(ctx: RequestContext, api: tuple[ApiKey, int], data: bytes | None) -> bool:
     """Whether the payload of an Envelope response has the correlation id of the forwarded request."""
     try:
         return data is not None and read_response_header(*api, data)[0] == ctx.correlation_id

@@ -87,9 +87,9 @@ class ControllerRegistrar:
                 for name, (low, high) in SUPPORTED_FEATURES.items()
             ],
         }
-        self._channel.send(ApiKey.CONTROLLER_REGISTRATION, body, self._answered, timeout_ms=ANSWER_TIMEOUT_MS)
+        self._channel.send(ApiKey.CONTROLLER_REGISTRATION, body, self._on_response, timeout_ms=ANSWER_TIMEOUT_MS)
 
-    def _answered(self, response: ControllerRegistrationResponse | None) -> None:
+    def _on_response(self, response: ControllerRegistrationResponse | None) -> None:
         self._is_under_way = False
         if self._is_closed:
             return

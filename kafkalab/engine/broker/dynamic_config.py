@@ -26,7 +26,7 @@ class DynamicConfig:
             return
         dynamic_default = applicable(image.config(CONFIG_BROKER, ""), per_broker=False)
         dynamic = applicable(image.config(CONFIG_BROKER, str(self._node_id)), per_broker=True)
-        self._name_those_without_effect(settings_without_effect({**dynamic_default, **dynamic}))
+        self._warn_ineffective_configs(settings_without_effect({**dynamic_default, **dynamic}))
         try:
             changed = self._config.apply_dynamic(dynamic_default, dynamic)
         except ConfigError as error:
@@ -36,7 +36,7 @@ class DynamicConfig:
             if changed:
                 log.info("node %d: configs changed: %s", self._node_id, ", ".join(sorted(changed)))
 
-    def _name_those_without_effect(self, found: list[str]) -> None:
+    def _warn_ineffective_configs(self, found: list[str]) -> None:
         if new := [name for name in found if name not in self._named]:
             log.warning("node %d: %s", self._node_id, warning_of(new))
         self._named = frozenset(found)

@@ -19,7 +19,7 @@ Numbers = dict[str, Number]
 
 _GROUP_KEY: Final = 0
 _TRANSACTION_KEY: Final = 1
-_ASKED: Final = {
+_REQUEST_FIELDS: Final = {
     "acks": "acks",
     "timeout": "timeout_ms",
     "session_timeout": "session_timeout_ms",
@@ -35,7 +35,7 @@ _ASKED: Final = {
 def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) -> tuple[str, Numbers]:
     """Return the resource that an error refers to, and the values that explain the error."""
     request = ctx.request
-    numbers: Numbers = {name: value for field, name in _ASKED.items() if isinstance(value := getattr(request, field, None), int)}
+    numbers: Numbers = {name: value for field, name in _REQUEST_FIELDS.items() if isinstance(value := getattr(request, field, None), int)}
     name = found.name or services.image.topic_name(found.topic_id) or ""
     group_id, transactional_id = getattr(request, "group_id", ""), getattr(request, "transactional_id", "")
     if ctx.api_key == ApiKey.FIND_COORDINATOR:
@@ -48,17 +48,17 @@ def explain(services: BrokerServices, ctx: RequestContext, found: FoundError) ->
         numbers["broker_creates_topics"] = str(services.config.get_boolean("auto.create.topics.enable")).lower()
         numbers["client_creates_topics"] = str(request.allow_auto_topic_creation).lower()
     if transactional_id:
-        numbers |= _of_transaction(services, transactional_id)
+        numbers |= _transaction_details(services, transactional_id)
     # Skip the group details for AddOffsetsToTxn. That request contains a group id, but is sent to the transaction coordinator.
     if group_id and ctx.api_key != ApiKey.ADD_OFFSETS_TO_TXN:
-        numbers |= _of_group(services, group_id, request)
+        numbers |= _group_details(services, group_id, request)
     if found.partition < 0 or not name:
         return name or group_id or transactional_id or "", numbers
-    numbers |= _of_partition(services, name, found.partition) | _asked_of_partition(ctx, name, found)
+    numbers |= _partition_details(services, name, found.partition) | _partition_request_details(ctx, name, found)
     return f"{name}-{found.partition}", numbers
 
 
-def _of_partition(services: BrokerServices, name: str, index: int) -> Numbers:
+def _partition_details(services: BrokerServices, name: str, index: int) -> Numbers:
     topic = services.image.topic(name)
     if topic is None:
         return {}
@@ -92,7 +92,7 @@ def _of_partition(services: BrokerServices, name: str, index: int) -> Numbers:
     return numbers
 
 
-def _asked_of_partition(ctx: RequestContext, name: str, found: FoundError) -> Numbers:
+def _partition_request_details(ctx: RequestContext, name: str, found: FoundError) -> Numbers:
     if ctx.api_key == ApiKey.FETCH:
         # An incremental Fetch request may omit the partition, so look it up in the fetch session.
         for item in ctx.connection.stats.reads:
@@ -107,19 +107,19 @@ def _asked_of_partition(ctx: RequestContext, name: str, found: FoundError) -> Nu
     return {}
 
 
-def _of_coordinator(services: BrokerServices, topic: str, index: int) -> Numbers:
+def _coordinator_details(services: BrokerServices, topic: str, index: int) -> Numbers:
     registered = services.image.partition(topic, index)
     if registered is None:
         return {"coordinator_topic_exists": 0, "coordinator_topic": topic, "brokers": sum(1 for _ in services.image.alive_brokers())}
     numbers: Numbers = {"coordinator_partition": f"{topic}-{index}", "coordinator_isr": registered.isr}
-    if awaited := _of_partition(services, topic, index).get("awaited"):
+    if awaited := _partition_details(services, topic, index).get("awaited"):
         numbers["coordinator_awaited"] = awaited
     return numbers | ({"coordinator": registered.leader} if registered.leader >= 0 else {})
 
 
-def _of_group(services: BrokerServices, group_id: str, request: Any) -> Numbers:
+def _group_details(services: BrokerServices, group_id: str, request: Any) -> Numbers:
     index = services.group_coordinator.partition_for(group_id)
-    numbers = _of_coordinator(services, OFFSETS_TOPIC, index)
+    numbers = _coordinator_details(services, OFFSETS_TOPIC, index)
     numbers["group"] = group_id[:TEXT_KEPT_MAX]
     if hasattr(request, "protocols"):
         numbers["sent_assignors"] = ", ".join(protocol.name for protocol in request.protocols)[:TEXT_KEPT_MAX]
@@ -139,8 +139,8 @@ def _of_group(services: BrokerServices, group_id: str, request: Any) -> Numbers:
     return numbers
 
 
-def _of_transaction(services: BrokerServices, transactional_id: str) -> Numbers:
-    numbers = _of_coordinator(services, TRANSACTIONS_TOPIC, services.transactions.partition_for(transactional_id))
+def _transaction_details(services: BrokerServices, transactional_id: str) -> Numbers:
+    numbers = _coordinator_details(services, TRANSACTIONS_TOPIC, services.transactions.partition_for(transactional_id))
     numbers["max_transaction_timeout_ms"] = services.config.get_int("transaction.max.timeout.ms")
     described = services.transactions.describe(transactional_id)
     return numbers | {name: described[name] for name in ("transaction_state", "producer_epoch") if name in described}

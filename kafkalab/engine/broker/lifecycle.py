@@ -194,7 +194,7 @@ class BrokerLifecycle:
             return
         if response is None:
             is_usual = self._clock.now_ms() - self._started_ms < ELECTION_GRACE_MS
-            self._problem(_NO_CONTROLLER, is_usual=is_usual)
+            self._log_failure(_NO_CONTROLLER, is_usual=is_usual)
         else:
             error = Errors.of(response.error_code)
             if error in (Errors.INCONSISTENT_CLUSTER_ID, Errors.INVALID_REGISTRATION, Errors.UNSUPPORTED_VERSION):
@@ -203,14 +203,14 @@ class BrokerLifecycle:
                 return
             if error is Errors.DUPLICATE_BROKER_REGISTRATION:
                 # The session of the broker's previous process must expire first.
-                self._problem(translatable("this broker's previous registration has not expired yet"))
+                self._log_failure(translatable("this broker's previous registration has not expired yet"))
             else:
-                self._problem(
+                self._log_failure(
                     translatable("registration with the controller failed with {error}").format(error=Errors.name_of(response.error_code))
                 )
         self._clock.call_later(REGISTRATION_RETRY_MS, self._register)
 
-    def _problem(self, what: str, *, is_usual: bool = False) -> None:
+    def _log_failure(self, what: str, *, is_usual: bool = False) -> None:
         self._last_problem = what
         if what != self._last_told and not is_usual:
             self._last_told = what
@@ -253,7 +253,7 @@ class BrokerLifecycle:
             self._register_directories(image)
         if self.state is BrokerState.RECOVERY:
             self._look(image)
-        elif self.state is BrokerState.RUNNING and any(_leaves(image, broker_id) for broker_id in delta.changed_brokers):
+        elif self.state is BrokerState.RUNNING and any(_is_in_controlled_shutdown(image, broker_id) for broker_id in delta.changed_brokers):
             # Send a heartbeat immediately. A broker in controlled shutdown cannot stop until all other brokers have reported this metadata
             # offset.
             self._heartbeat()
@@ -306,7 +306,7 @@ class BrokerLifecycle:
         def answered(response: BrokerHeartbeatResponse | None) -> None:
             if response is not None and response.error_code == Errors.NONE:
                 self._told_offline.update(offline_ids)
-            self._heartbeat_answered(response)
+            self._on_heartbeat_response(response)
 
         self._channel.send(ApiKey.BROKER_HEARTBEAT, body, answered, timeout_ms=self._answer_within_ms)
 
@@ -335,11 +335,11 @@ class BrokerLifecycle:
 
         self._report_timers.append(self._clock.call_later(timeout_ms, check))
 
-    def _heartbeat_answered(self, response: BrokerHeartbeatResponse | None) -> None:
+    def _on_heartbeat_response(self, response: BrokerHeartbeatResponse | None) -> None:
         self._heartbeat_under_way = False
         if response is None or response.error_code != Errors.NONE:
             if response is not None and response.error_code != Errors.NOT_CONTROLLER:
-                self._problem(f"a heartbeat to the controller failed with {Errors.name_of(response.error_code)}")
+                self._log_failure(f"a heartbeat to the controller failed with {Errors.name_of(response.error_code)}")
             self._schedule(HEARTBEAT_RETRY_MS)
             return
         self._last_problem = self._last_told = ""
@@ -347,7 +347,7 @@ class BrokerLifecycle:
             if response.should_shut_down:
                 self._stopped()
             else:
-                self._await_word()
+                self._reset_shutdown_timer()
                 self._schedule(SHUTDOWN_HEARTBEAT_MS)
         elif self._heartbeat_again:
             self._heartbeat()
@@ -362,10 +362,10 @@ class BrokerLifecycle:
             return
         self._on_stopped = on_stopped
         self.state = BrokerState.PENDING_CONTROLLED_SHUTDOWN
-        self._await_word()
+        self._reset_shutdown_timer()
         self._heartbeat()
 
-    def _await_word(self) -> None:
+    def _reset_shutdown_timer(self) -> None:
         self._silence_timer.set(SHUTDOWN_SILENCE_MS, self._stopped)
 
     def _stopped(self) -> None:
@@ -384,6 +384,6 @@ class BrokerLifecycle:
         self._report_timers.clear()
 
 
-def _leaves(image: MetadataImage, broker_id: int) -> bool:
+def _is_in_controlled_shutdown(image: MetadataImage, broker_id: int) -> bool:
     broker = image.brokers.get(broker_id)
     return broker is not None and broker.in_controlled_shutdown and not broker.fenced

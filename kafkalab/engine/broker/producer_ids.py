@@ -37,7 +37,7 @@ class ProducerIds:
     def next(self, on_id: OnId) -> None:
         """Pass the next producer id to the callback, waiting for the controller if necessary. Pass None on timeout."""
         if self._next >= self._end and self._following is not None:
-            self._use(*self._following)
+            self._set_block(*self._following)
             self._following = None
         if self._next < self._end:
             value = self._next
@@ -49,7 +49,7 @@ class ProducerIds:
             self._waiting.append(on_id)
             self._ask()
 
-    def _use(self, start: int, length: int) -> None:
+    def _set_block(self, start: int, length: int) -> None:
         self._next, self._end = start, start + length
         self._prefetch_from = start + int(length * PREFETCH_AT)
 
@@ -58,16 +58,16 @@ class ProducerIds:
             return
         self._asking = True
         body: AllocateProducerIdsRequest.Body = {"broker_id": self._node_id, "broker_epoch": self._broker_epoch()}
-        self._channel.send(ApiKey.ALLOCATE_PRODUCER_IDS, body, self._answered, timeout_ms=ALLOCATE_TIMEOUT_MS)
+        self._channel.send(ApiKey.ALLOCATE_PRODUCER_IDS, body, self._on_response, timeout_ms=ALLOCATE_TIMEOUT_MS)
 
-    def _answered(self, response: AllocateProducerIdsResponse | None) -> None:
+    def _on_response(self, response: AllocateProducerIdsResponse | None) -> None:
         self._asking = False
         if response is not None and response.error_code == Errors.NONE and response.producer_id_len > 0:
             block = (response.producer_id_start, response.producer_id_len)
             if self._next < self._end:
                 self._following = block
             else:
-                self._use(*block)
+                self._set_block(*block)
             waiting, self._waiting = self._waiting, deque()
             for on_id in waiting:
                 self.next(on_id)

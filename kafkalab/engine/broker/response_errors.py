@@ -26,54 +26,54 @@ class FoundError(NamedTuple):
     partition: int = -1
 
 
-class _Places(NamedTuple):
+class _ErrorFields(NamedTuple):
     """The fields of a message that can contain error codes."""
 
     codes: tuple[str, ...]
-    arrays: tuple[tuple[str, _Places], ...]
+    arrays: tuple[tuple[str, _ErrorFields], ...]
 
 
 def find_errors(api_key: int, version: int, response: Any) -> list[FoundError]:
     """Return the first few errors in a response. Accepts a decoded response or a response body that has not been encoded yet."""
     found: list[FoundError] = []
-    _search((response,), _places_in_response(api_key, version), (), found)
+    _search((response,), _response_error_fields(api_key, version), (), found)
     return found
 
 
 @cache
-def _places_in_response(api_key: int, version: int) -> _Places:
+def _response_error_fields(api_key: int, version: int) -> _ErrorFields:
     return _places(layout_of_schema(response_schema(api_key, version)))
 
 
-def _places(layout: Layout) -> _Places:
+def _places(layout: Layout) -> _ErrorFields:
     arrays = [(field.name, _places(field.message)) for field in layout.fields if field.is_array and field.message is not None]
-    return _Places(
+    return _ErrorFields(
         tuple(field.name for field in layout.fields if field.kafka_type == "error_code" or field.name == "acknowledge_error_code"),
         tuple((name, inner) for name, inner in arrays if inner.codes or inner.arrays),
     )
 
 
-def _search(parts: Iterable[Any], places: _Places, enclosing: tuple[Any, ...], found: list[FoundError]) -> None:
+def _search(parts: Iterable[Any], places: _ErrorFields, enclosing: tuple[Any, ...], found: list[FoundError]) -> None:
     codes, arrays = places
     for part in parts:
         for name in codes:
             if code := _field(part, name):
                 if len(found) == ERRORS_KEPT_MAX:
                     return
-                found.append(_located(code, (part, *enclosing)))
+                found.append(_locate_error(code, (part, *enclosing)))
         for name, inner in arrays:
             array = _field(part, name) or ()
             if type(array) is not ReusedArray or array.derived(inner, partial(_has_errors, array, inner)):
                 _search(array, inner, (part, *enclosing), found)
 
 
-def _has_errors(parts: Iterable[Any], places: _Places) -> bool:
+def _has_errors(parts: Iterable[Any], places: _ErrorFields) -> bool:
     found: list[FoundError] = []
     _search(parts, places, (), found)
     return bool(found)
 
 
-def _located(code: int, parts: tuple[Any, ...]) -> FoundError:
+def _locate_error(code: int, parts: tuple[Any, ...]) -> FoundError:
     def first(*names: str) -> Any:
         return next((value for part in parts for name in names if (value := _field(part, name)) is not None), None)
 

@@ -96,17 +96,17 @@ class SaslGate:
             return codec.decode_request(ctx.api_key, ctx.version, frame, ctx.body_at)
 
         if self._server is None and ctx.api_key is ApiKey.SASL_HANDSHAKE:
-            self._choose(ctx, request().mechanism)
+            self._select_mechanism(ctx, request().mechanism)
         elif self._server is not None and ctx.api_key is ApiKey.SASL_AUTHENTICATE:
             self._exchange(ctx, self._server, bytes(frame[ctx.body_at :] if self._is_bare else request().auth_bytes))
         elif ctx.api_key is ApiKey.SASL_HANDSHAKE:
             self._connection.refuse(
-                self._out_of_turn(ctx), lambda: ctx.respond({"error_code": Errors.ILLEGAL_SASL_STATE, "mechanisms": ()})
+                self._illegal_state_error(ctx), lambda: ctx.respond({"error_code": Errors.ILLEGAL_SASL_STATE, "mechanisms": ()})
             )
         else:
-            self._connection.refuse(self._out_of_turn(ctx))
+            self._connection.refuse(self._illegal_state_error(ctx))
 
-    def _out_of_turn(self, ctx: RequestContext) -> HandshakeError:
+    def _illegal_state_error(self, ctx: RequestContext) -> HandshakeError:
         if self._server is not None:
             return HandshakeError(Reason.SASL_FAILED, f"The client sent {API_SPECS[ctx.api_key].name} before authentication was complete.")
         if self._mechanism:
@@ -122,7 +122,7 @@ class SaslGate:
         )
         return HandshakeError(Reason.SASL_MISSING, detail)
 
-    def _choose(self, ctx: RequestContext, mechanism: str) -> None:
+    def _select_mechanism(self, ctx: RequestContext, mechanism: str) -> None:
         self._session_ends_ms = -inf
         offer = {"mechanisms": tuple(self._mechanisms)}
         if mechanism not in self._mechanisms:
@@ -153,7 +153,7 @@ class SaslGate:
         is_bare, lifetime_ms = self._is_bare, 0
         if step.principal is not None:
             ctx.connection.principal, ctx.connection.sasl_mechanism = step.principal, self._mechanism
-            lifetime_ms = self._begin_session(step.expires_ms)
+            lifetime_ms = self._start_session(step.expires_ms)
         if is_bare:
             self._connection.send_bare(step.challenge)
             ctx.respond_none()
@@ -178,7 +178,7 @@ class SaslGate:
             raise HandshakeError(Reason.SASL_FAILED, detail, user=old.name, answer=answer)
         return step
 
-    def _begin_session(self, expires_ms: int | None) -> int:
+    def _start_session(self, expires_ms: int | None) -> int:
         """Start the authenticated session. Return the session lifetime to send to the client, or 0 if the session never expires."""
         limits = [] if expires_ms is None else [max(0, expires_ms - self._clock.wall_ms())]
         if (session_ms_max := self._mechanisms[self._mechanism].session_ms_max) > 0:

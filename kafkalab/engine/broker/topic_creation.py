@@ -59,11 +59,11 @@ class TopicCreation:
             return
         self._asked.update(wanted)
         body: CreateTopicsRequest.Body = {
-            "topics": [self._wanted(name, configs or {}) for name in wanted],
+            "topics": [self._creatable_topic(name, configs or {}) for name in wanted],
             "timeout": int(TIMEOUT_MS),
             "validate_only": False,
         }
-        self._channel.send(ApiKey.CREATE_TOPICS, body, lambda response: self._answered(wanted, response), timeout_ms=TIMEOUT_MS)
+        self._channel.send(ApiKey.CREATE_TOPICS, body, lambda response: self._on_response(wanted, response), timeout_ms=TIMEOUT_MS)
 
     def create_for_streams(self, ctx: RequestContext, topics: Sequence[InternalTopic]) -> dict[str, str]:
         """Request the creation of a Streams application's internal topics, using the application's principal. Return the errors from
@@ -84,19 +84,19 @@ class TopicCreation:
             self._channel.forward_body(
                 ctx,
                 {"topics": wanted, "timeout": int(TIMEOUT_MS), "validate_only": False},
-                on_response=lambda response: self._answered(names, response),
-                refuse=lambda error, message: self._answered(names, None),
+                on_response=lambda response: self._on_response(names, response),
+                refuse=lambda error, message: self._on_response(names, None),
                 api=(ApiKey.CREATE_TOPICS, API_SPECS[ApiKey.CREATE_TOPICS].max_version),
             )
         return {topic.name: self._failures[topic.name] for topic in topics if topic.name in self._failures}
 
-    def _answered(self, names: Iterable[str], response: CreateTopicsResponse | None) -> None:
+    def _on_response(self, names: Iterable[str], response: CreateTopicsResponse | None) -> None:
         self._asked.difference_update(names)
         # A missing response means that there is no active controller. The missing controller is reported elsewhere.
         for topic in () if response is None else response.topics:
             self._note(topic.name, Errors.of(topic.error_code), topic.error_message or "")
 
-    def _wanted(self, name: str, own: Mapping[str, str]) -> CreateTopicsRequest.Topic.Body:
+    def _creatable_topic(self, name: str, own: Mapping[str, str]) -> CreateTopicsRequest.Topic.Body:
         config = self._config
         if name not in _REPLICATION_FACTORS:
             # Send -1 for configs that are not set on this broker, so that the controller applies its own defaults.

@@ -163,12 +163,12 @@ class TransactionVerifier:
         self._network.send(
             coordinator,
             ApiKey.ADD_PARTITIONS_TO_TXN,
-            {"transactions": [_question(request) for request in requests]},
-            lambda response: self._answered(coordinator, requests, response),
+            {"transactions": [_build_request(request) for request in requests]},
+            lambda response: self._on_response(coordinator, requests, response),
             timeout_ms=self._config.get_int("request.timeout.ms"),
         )
 
-    def _answered(self, coordinator: int, requests: list[_Request], response: AddPartitionsToTxnResponse | None) -> None:
+    def _on_response(self, coordinator: int, requests: list[_Request], response: AddPartitionsToTxnResponse | None) -> None:
         self._busy.discard(coordinator)
         # Send the queued verifications first, so that they are not delayed by the potentially large appends below.
         self._flush(coordinator)
@@ -228,7 +228,7 @@ class TransactionVerifier:
             self._finish(request, {})
 
 
-def _question(request: _Request) -> AddPartitionsToTxnRequest.Transaction.Body:
+def _build_request(request: _Request) -> AddPartitionsToTxnRequest.Transaction.Body:
     topics: dict[str, list[int]] = {}
     for name, index in request.pending:
         topics.setdefault(name, []).append(index)

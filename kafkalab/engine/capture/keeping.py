@@ -38,7 +38,7 @@ def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int,
     :param request: the decoded request body. If None, only the header is stored, because an undecoded body might contain secrets.
     """
     if request is None:
-        return _only_header(data, at, body_at, is_secret=True)
+        return _header_only(data, at, body_at, is_secret=True)
     if api_key in WITH_SECRETS:
         sized = without_secrets(api_key, version, bytes(SIZE_BYTES) + data[at:], SIZE_BYTES + body_at - at, request)
         kept = KeptFrame(sized.kept[SIZE_BYTES:], sized.gaps)
@@ -49,10 +49,10 @@ def keep_request(api_key: int, version: int, data: bytes, at: int, body_at: int,
         kept = KeptFrame(data[at:])
     if api_key == ApiKey.PRODUCE:
         kept = without_connect_secrets(kept, SIZE_BYTES)
-    return kept if len(kept.kept) <= FRAME_BYTES_MAX else _only_header(data, at, body_at, is_secret=False)
+    return kept if len(kept.kept) <= FRAME_BYTES_MAX else _header_only(data, at, body_at, is_secret=False)
 
 
-def _only_header(data: bytes, at: int, body_at: int, *, is_secret: bool) -> KeptFrame:
+def _header_only(data: bytes, at: int, body_at: int, *, is_secret: bool) -> KeptFrame:
     return KeptFrame(data[at:body_at], ((SIZE_BYTES + body_at - at, len(data) - body_at, is_secret),) if len(data) > body_at else ())
 
 

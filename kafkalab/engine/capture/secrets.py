@@ -41,21 +41,21 @@ def without_secrets(api_key: int, version: int, frame: bytes, body_at: int, mess
     spans, end = read_spans(layout_of(api_key, version, is_response=answers is not None), message, frame, body_at)
     secret = [span for span in all_spans(spans) if span.field.name in _SECRET_FIELDS or span.field.kafka_type == UNKNOWN_TAG]
     if answers is None:
-        secret += _secrets_of_request(api_key, spans)
+        secret += _request_secrets(api_key, spans)
     elif answers.gaps and api_key in _SETS_CONFIGS | {ApiKey.ENVELOPE}:
         # An error message may include a secret config value from the request.
         secret += [span for span in all_spans(spans) if span.field.name in ("error_message", "response_data")]
-    return _hiding(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
+    return _redact(frame, [*sorted((span.content, span.end) for span in secret), (end, len(frame))])
 
 
-def _hiding(frame: bytes, ranges: Sequence[tuple[int, int]]) -> KeptFrame:
+def _redact(frame: bytes, ranges: Sequence[tuple[int, int]]) -> KeptFrame:
     """Redact the given byte ranges of a frame. The ranges must be sorted."""
     gaps: list[Gap] = [(start, end - start, True) for start, end in ranges if end > start]
     starts, ends = [0, *(end for _, end in ranges)], [*(start for start, _ in ranges), len(frame)]
     return KeptFrame(b"".join(frame[start:end] for start, end in zip(starts, ends, strict=True)), tuple(gaps))
 
 
-def _secrets_of_request(api_key: int, spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
+def _request_secrets(api_key: int, spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
     if api_key == ApiKey.ENVELOPE and int.from_bytes(spans[0].value[:2]) in WITH_SECRETS:
         yield spans[0]
     elif api_key in _SETS_CONFIGS:

@@ -56,7 +56,7 @@ def read_spans(layout: Layout, message: Any, data: bytes, at: int) -> tuple[list
             else:
                 spans.append(_read_field(known, getattr(message, known.name), data, content, True)._replace(start=at))
             at = content + size
-    return spans + [_absent(field, getattr(message, field.name), at) for field in tagged.values()], at
+    return spans + [_empty_span(field, getattr(message, field.name), at) for field in tagged.values()], at
 
 
 def all_spans(spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
@@ -66,9 +66,9 @@ def all_spans(spans: Sequence[FieldSpan]) -> Iterator[FieldSpan]:
         yield from all_spans(span.children)
 
 
-def _absent(field: FieldLayout, value: Any, at: int) -> FieldSpan:
+def _empty_span(field: FieldLayout, value: Any, at: int) -> FieldSpan:
     parts = () if field.message is None or field.is_array or value is None else field.message.fields
-    return FieldSpan(field, value, at, at, at, [_absent(part, getattr(value, part.name), at) for part in parts], field.is_array)
+    return FieldSpan(field, value, at, at, at, [_empty_span(part, getattr(value, part.name), at) for part in parts], field.is_array)
 
 
 def _read_field(field: FieldLayout, value: Any, data: bytes, at: int, is_flexible: bool) -> FieldSpan:

@@ -54,7 +54,7 @@ def topic_name(topic_id: uuid.UUID, name_of: NameOf) -> str:
 def subjects_of(api_key: int, version: int, request: Any, name_of: NameOf) -> Subjects:
     """Return the topics, groups and transactional id that a decoded request refers to."""
     found: dict[str, list[Any]] = {"topic": [], "group": [], "transactional_id": []}
-    _collect(request, _places_in_request(api_key, version), found)
+    _collect(request, _request_name_paths(api_key, version), found)
     if api_key == ApiKey.FIND_COORDINATOR and request.key_type in KEY_TYPES:
         found[KEY_TYPES[request.key_type]].extend(request.coordinator_keys or [getattr(request, "key", "")])
     elif api_key == ApiKey.JOIN_GROUP and request.protocol_type == CONSUMER_PROTOCOL_TYPE and request.protocols:
@@ -71,7 +71,7 @@ def subjects_of(api_key: int, version: int, request: Any, name_of: NameOf) -> Su
 
 
 @cache
-def _places_in_request(api_key: int, version: int) -> tuple[_NamePath, ...]:
+def _request_name_paths(api_key: int, version: int) -> tuple[_NamePath, ...]:
     return _places(layout_of(api_key, version, is_response=False), "")
 
 

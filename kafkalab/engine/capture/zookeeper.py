@@ -54,7 +54,7 @@ def keep_frame(api_key: int, frame: bytes, *, is_response: bool, paths: Sequence
         secrets = [found.span(1) for found in _PASSWORD_HASH.finditer(head)]
         for path, at, until in _data_ranges(api_key, head, paths, is_response=is_response):
             secrets += [(at + start, at + end) for start, end in secret_ranges(path, head[at:until])]
-    return _hiding(head, secrets, len(frame))
+    return _redact(head, secrets, len(frame))
 
 
 def without_user_data(api_key: int, frame: KeptFrame, *, is_response: bool, paths: Sequence[str]) -> KeptFrame:
@@ -66,7 +66,7 @@ def without_user_data(api_key: int, frame: KeptFrame, *, is_response: bool, path
     for path, start, end in _data_ranges(api_key, head, paths, is_response=is_response):
         if not is_kafka_metadata(path):
             hidden.append((start, end))
-    return _hiding(head, hidden, frame.size)
+    return _redact(head, hidden, frame.size)
 
 
 def _head_of(frame: KeptFrame) -> bytes:
@@ -108,7 +108,7 @@ def _data_ranges(api_key: int, head: bytes, paths: Sequence[str], *, is_response
     return [*finder.ranges, ("", finder.at, len(head))]
 
 
-def _hiding(head: bytes, ranges: Sequence[tuple[int, int]], frame_bytes: int) -> KeptFrame:
+def _redact(head: bytes, ranges: Sequence[tuple[int, int]], frame_bytes: int) -> KeptFrame:
     """Build a captured frame from its leading bytes, redacting the given byte ranges. The ranges may overlap."""
     parts, gaps, at = [], [], 0
     for start, end in sorted(ranges):

@@ -29,14 +29,14 @@ def parse_acl(principal: str, operation: str, resource_type: str, name: str, *, 
 
     :raises ValueError: for an unknown operation or resource type.
     """
-    kind = _one_of(OPERATIONS, resource_type)
+    kind = _parse_code(OPERATIONS, resource_type)
     return Acl(
         kind,
         name or (CLUSTER_NAME if kind is ResourceType.CLUSTER else ""),
         PatternType.PREFIXED if prefixed else PatternType.LITERAL,
         principal,
         host,
-        _one_of((candidate for candidate in AclOperation if candidate >= AclOperation.ALL), operation),
+        _parse_code((candidate for candidate in AclOperation if candidate >= AclOperation.ALL), operation),
         Permission.DENY if deny else Permission.ALLOW,
     )
 
@@ -68,7 +68,7 @@ def checked(acl: Acl) -> Acl:
     return acl
 
 
-def _one_of(codes: Iterable[Code], word: str) -> Code:
+def _parse_code(codes: Iterable[Code], word: str) -> Code:
     known = {code.word.lower(): code for code in codes}
     try:
         return known[word.lower().replace("_", "").replace("-", "")]

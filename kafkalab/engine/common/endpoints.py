@@ -31,15 +31,15 @@ def address_text(host: str, port: int) -> str:
 
 def is_wildcard(host: str) -> bool:
     """Whether a host is a wildcard address, which binds all local interfaces. Clients cannot connect to a wildcard address."""
-    return host in ("", ALL_IPV4, ALL_IPV6) or (":" in host and _is(host, "is_unspecified"))
+    return host in ("", ALL_IPV4, ALL_IPV6) or (":" in host and _has_ip_property(host, "is_unspecified"))
 
 
 def is_loopback(host: str) -> bool:
     """Whether a host is a loopback name or address."""
-    return host.lower() == LOCALHOST or _is(host, "is_loopback")
+    return host.lower() == LOCALHOST or _has_ip_property(host, "is_loopback")
 
 
-def _is(host: str, quality: str) -> bool:
+def _has_ip_property(host: str, quality: str) -> bool:
     try:
         return bool(getattr(ip_address(host), quality))
     except ValueError:

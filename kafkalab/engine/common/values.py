@@ -21,12 +21,12 @@ class ByFields:
         if type(other) is not type(self):
             return NotImplemented
         kind: Any = type(self)
-        compared = _compared(kind)
+        compared = _comparison_key(kind)
         return compared(self) == compared(other)
 
     def __hash__(self) -> int:
         kind: Any = type(self)
-        return hash(_compared(kind)(self))
+        return hash(_comparison_key(kind)(self))
 
     def __repr__(self) -> str:
         kind: Any = type(self)
@@ -51,6 +51,6 @@ def _field_names(kind: Any) -> tuple[str, ...]:
 
 
 @cache
-def _compared(kind: Any) -> Callable[[object], object]:
+def _comparison_key(kind: Any) -> Callable[[object], object]:
     names = [field.name for field in fields(kind) if field.compare]
     return attrgetter(*names) if names else lambda _: ()

@@ -150,11 +150,11 @@ class QuorumController:
             if not broker.fenced and not self.is_on_zookeeper:
                 self.sessions.touch(broker.broker_id, broker.broker_epoch)
         self._is_reporting = False
-        self._maybe_begin_reporting()
+        self._maybe_start_reporting()
         self.submit_internal("activation", self._plan_activation)
         self._periodic.start(writes_idle=not self.is_on_zookeeper)
 
-    def _maybe_begin_reporting(self) -> None:
+    def _maybe_start_reporting(self) -> None:
         if not self.awaits_metadata:
             self._is_reporting = True
             self._telemetry.take_over(self.image)
@@ -210,9 +210,9 @@ class QuorumController:
         return Plan(records=records)
 
     def _session_expired(self, broker_id: int, broker_epoch: int) -> None:
-        self.submit_internal(f"fence broker {broker_id}", lambda: self._fence_silent(broker_id, broker_epoch))
+        self.submit_internal(f"fence broker {broker_id}", lambda: self._fence_stale_broker(broker_id, broker_epoch))
 
-    def _fence_silent(self, broker_id: int, broker_epoch: int) -> Plan:
+    def _fence_stale_broker(self, broker_id: int, broker_epoch: int) -> Plan:
         """Build the plan that fences a broker whose session has expired.
 
         The broker is checked again first, because it may have sent a heartbeat or been unregistered while this operation was queued.
@@ -253,7 +253,7 @@ class QuorumController:
     def submit_internal(self, name: str, plan: Callable[[], Plan], prepare: Prepare | None = None) -> None:
         """Queue an internal operation (one that no client is waiting for). The operation is discarded if this controller is not active."""
         if self.is_active:
-            refuse = partial(_note_refusal, name)
+            refuse = partial(_log_rejection, name)
             self._queue.add(QueuedOperation(name=name, plan=plan, respond=lambda _body: None, refuse=refuse, prepare=prepare))
 
     # --- commits -------------------------------------------------------------------------------
@@ -267,7 +267,7 @@ class QuorumController:
         if self._is_reporting:
             self._telemetry.tell(delta, image, decided)
         else:
-            self._maybe_begin_reporting()
+            self._maybe_start_reporting()
         for owner, names in ineffective_settings(decided.records):
             log.warning("%s: %s", owner, warning_of(names))
         for broker_id, old in delta.changed_brokers.items():
@@ -277,5 +277,5 @@ class QuorumController:
         self._queue.complete()
 
 
-def _note_refusal(name: str, refusal: ApiError) -> None:
+def _log_rejection(name: str, refusal: ApiError) -> None:
     log.debug("%s was rejected: %s", name, refusal)

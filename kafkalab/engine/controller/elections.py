@@ -83,7 +83,7 @@ class PartitionElections:
 
         return is_acceptable
 
-    def _dynamic(self, topic_name: str, name: str) -> str | None:
+    def _dynamic_config(self, topic_name: str, name: str) -> str | None:
         """Look up a dynamic config, checking the topic first, then this node, and then the cluster-wide default. Return None if the config
         is not set.
         """
@@ -96,14 +96,14 @@ class PartitionElections:
 
     def min_isr(self, topic: TopicImage) -> int:
         """Return a topic's effective min.insync.replicas, capped at its replication factor."""
-        text = self._dynamic(topic.name, MIN_ISR)
+        text = self._dynamic_config(topic.name, MIN_ISR)
         wanted = int(text) if text else self._config.get_int(MIN_ISR)
         first = topic.partitions.get(0)
         return wanted if first is None else min(wanted, len(first.replicas))
 
     def unclean_allowed(self, topic_name: str) -> bool:
         """Whether the topic allows unclean leader election."""
-        text = self._dynamic(topic_name, UNCLEAN_ELECTION)
+        text = self._dynamic_config(topic_name, UNCLEAN_ELECTION)
         return self._config.get_boolean(UNCLEAN_ELECTION) if text is None else text.strip().lower() == "true"
 
     def election_for(self, topic_name: str) -> Election:
@@ -150,7 +150,7 @@ class PartitionElections:
 
     def without(self, broker_id: int) -> list[PartitionChangeRecord]:
         """Return the changes that remove a broker from all ISRs and move leadership away from it, where possible."""
-        return self._without(broker_id, _is_in_use_by(broker_id))
+        return self._remove_from_isrs(broker_id, _is_in_use_by(broker_id))
 
     def without_directories(self, broker_id: int, directories: Collection[uuid.UUID]) -> list[PartitionChangeRecord]:
         """Return the partition changes that take a broker's replicas in the given log directories offline.
@@ -158,18 +158,20 @@ class PartitionElections:
         Where possible, these replicas lose leadership and are removed from their ISRs.
         """
         is_in_use = _is_in_use_by(broker_id)
-        return self._without(broker_id, lambda partition: is_in_use(partition) and partition.directory_of(broker_id) in directories)
+        return self._remove_from_isrs(
+            broker_id, lambda partition: is_in_use(partition) and partition.directory_of(broker_id) in directories
+        )
 
     def without_unclean(self, broker_id: int) -> list[PartitionChangeRecord]:
         """Return the changes that remove a broker from all ISRs and eligible leader replica sets. Used after an unclean shutdown, in which
         the broker may have lost records.
         """
         is_in_use = _is_in_use_by(broker_id)
-        return self._without(
+        return self._remove_from_isrs(
             broker_id, lambda partition: is_in_use(partition) or broker_id in partition.eligible_leader_replicas, unclean_broker=broker_id
         )
 
-    def _without(
+    def _remove_from_isrs(
         self, broker_id: int, is_concerned: Callable[[PartitionRegistration], bool], *, unclean_broker: int = NO_LEADER
     ) -> list[PartitionChangeRecord]:
         records = []
@@ -180,7 +182,9 @@ class PartitionElections:
                 record = self.change(
                     topic,
                     partition_id,
-                    PartitionTarget(isr=_but(partition.isr, broker_id), unclean_broker=unclean_broker, raises_epoch=self._is_on_zookeeper),
+                    PartitionTarget(
+                        isr=_isr_without(partition.isr, broker_id), unclean_broker=unclean_broker, raises_epoch=self._is_on_zookeeper
+                    ),
                     election,
                     is_acceptable=self.may_lead(partition, but=broker_id),
                     min_isr=min_isr,
@@ -221,7 +225,7 @@ class PartitionElections:
         return self.change(
             topic,
             partition_id,
-            PartitionTarget(isr=_but(partition.isr, broker_id) if is_offline else None, directories={broker_id: directory}),
+            PartitionTarget(isr=_isr_without(partition.isr, broker_id) if is_offline else None, directories={broker_id: directory}),
             self.election_for(topic.name),
             is_acceptable=self.may_lead(partition._replace(directories=directories)),
         )
@@ -230,16 +234,18 @@ class PartitionElections:
 
     def toward_preferred(self) -> list[PartitionChangeRecord]:
         """Return up to :data:`ELECTIONS_PER_PASS_MAX` changes that move leadership back to preferred replicas."""
-        return self._pass(self._image.topics_by_id.values(), Election.PREFERRED)
+        return self._run_elections(self._image.topics_by_id.values(), Election.PREFERRED)
 
     def of_leaderless(self) -> list[PartitionChangeRecord]:
         """Return the leader election changes for leaderless partitions in topics that allow unclean election.
 
         At most :data:`ELECTIONS_PER_PASS_MAX` changes are returned.
         """
-        return self._pass((topic for topic in self._image.topics_by_id.values() if self.unclean_allowed(topic.name)), Election.UNCLEAN)
+        return self._run_elections(
+            (topic for topic in self._image.topics_by_id.values() if self.unclean_allowed(topic.name)), Election.UNCLEAN
+        )
 
-    def _pass(self, topics: Iterable[TopicImage], election: Election) -> list[PartitionChangeRecord]:
+    def _run_elections(self, topics: Iterable[TopicImage], election: Election) -> list[PartitionChangeRecord]:
         records: list[PartitionChangeRecord] = []
         for topic in topics:
             for partition_id, partition in topic.partitions.items():
@@ -276,5 +282,5 @@ def _is_in_use_by(broker_id: int) -> Callable[[PartitionRegistration], bool]:
     return lambda partition: broker_id in partition.isr or partition.leader == broker_id
 
 
-def _but(isr: tuple[int, ...], broker_id: int) -> tuple[int, ...]:
+def _isr_without(isr: tuple[int, ...], broker_id: int) -> tuple[int, ...]:
     return tuple(member for member in isr if member != broker_id)

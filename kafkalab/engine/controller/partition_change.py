@@ -160,7 +160,7 @@ class _Change:
             leader_recovery_state=state if state != before.leader_recovery_state else -1,
             directories=self._changed_directories(),
             eligible_leader_replicas=self._elr if self._elr != before.eligible_leader_replicas else None,
-            last_known_elr=self._last_known(named),
+            last_known_elr=self._new_last_known_elr(named),
         )
         return None if _is_no_op(record) else record
 
@@ -185,7 +185,7 @@ class _Change:
         self._elr = tuple(sorted(candidates & set(self._replicas)))
 
     def _elect(self) -> int:
-        leader = self._clean_choice()
+        leader = self._elect_clean()
         if leader == NO_LEADER and self._may_lead_as_last_known():
             leader = self._partition.last_known_elr[0]
             self._was_unclean = True
@@ -199,7 +199,7 @@ class _Change:
             self._elr = tuple(replica for replica in self._elr if replica != leader)
         return leader
 
-    def _clean_choice(self) -> int:
+    def _elect_clean(self) -> int:
         first, *others = self._replicas
         order = (
             [first, self._partition.leader, *others] if self._election is Election.PREFERRED else [self._partition.leader, *self._replicas]
@@ -218,7 +218,7 @@ class _Change:
             return False
         return known[0] in self._replicas and self._given.is_acceptable(known[0])
 
-    def _last_known(self, named: int) -> tuple[int, ...] | None:
+    def _new_last_known_elr(self, named: int) -> tuple[int, ...] | None:
         known, leader = self._partition.last_known_elr, self._partition.leader
         if not self._given.elr_enabled:
             return None

@@ -48,12 +48,12 @@ class PeriodicWork:
 
         :param writes_idle: whether to write periodic no-op records. They are needed only if the cluster has a metadata log.
         """
-        self._arm_preferred()
-        self._arm_unclean()
+        self._schedule_preferred()
+        self._schedule_unclean()
         if writes_idle:
-            self._arm_idle()
+            self._schedule_no_op()
         if self._config.get_string("delegation.token.secret.key"):
-            self._arm_tokens()
+            self._schedule_token_expiry()
 
     def stop(self) -> None:
         """Stop the timers."""
@@ -61,7 +61,7 @@ class PeriodicWork:
             timer.cancel()
         self._timers.clear()
 
-    def _arm_preferred(self, delay_ms: float | None = None) -> None:
+    def _schedule_preferred(self, delay_ms: float | None = None) -> None:
         if self._config.get_boolean("auto.leader.rebalance.enable"):
             interval_ms = 1000.0 * self._config.get_int("leader.imbalance.check.interval.seconds")
             self._timers["preferred"] = self._clock.call_later(interval_ms if delay_ms is None else delay_ms, self._elect_preferred)
@@ -69,45 +69,45 @@ class PeriodicWork:
     def _elect_preferred(self) -> None:
         self._submit(
             "preferred leaders",
-            lambda: self._pass(
-                self._elections.toward_preferred(), translatable("leadership returned to the preferred replica"), self._arm_preferred
+            lambda: self._election_plan(
+                self._elections.toward_preferred(), translatable("leadership returned to the preferred replica"), self._schedule_preferred
             ),
         )
 
-    def _arm_unclean(self, delay_ms: float | None = None) -> None:
+    def _schedule_unclean(self, delay_ms: float | None = None) -> None:
         interval_ms = float(self._config.get_int("unclean.leader.election.interval.ms"))
         self._timers["unclean"] = self._clock.call_later(interval_ms if delay_ms is None else delay_ms, self._elect_unclean)
 
     def _elect_unclean(self) -> None:
         self._submit(
             "unclean leaders",
-            lambda: self._pass(
-                self._elections.of_leaderless(), translatable("the topic allows unclean leader election"), self._arm_unclean
+            lambda: self._election_plan(
+                self._elections.of_leaderless(), translatable("the topic allows unclean leader election"), self._schedule_unclean
             ),
         )
 
-    def _pass(self, records: list[PartitionChangeRecord], cause: str, arm: Callable[[float | None], None]) -> Plan:
+    def _election_plan(self, records: list[PartitionChangeRecord], cause: str, arm: Callable[[float | None], None]) -> Plan:
         # If this pass reached the election limit, more partitions may need an election, so run the next pass immediately.
         arm(0.0 if len(records) == ELECTIONS_PER_PASS_MAX else None)
         return Plan(records=records, cause=cause)
 
-    def _arm_tokens(self) -> None:
+    def _schedule_token_expiry(self) -> None:
         interval_ms = self._config.get_int("delegation.token.expiry.check.interval.ms")
         self._timers["tokens"] = self._clock.call_later(interval_ms, lambda: self._submit("expired tokens", self._remove_expired_tokens))
 
     def _remove_expired_tokens(self) -> Plan:
-        self._arm_tokens()
+        self._schedule_token_expiry()
         now_ms = self._clock.wall_ms()
         expired = [token.token_id for token in self._image.delegation_tokens.values() if token.expiration_timestamp < now_ms]
         return Plan(records=[RemoveDelegationTokenRecord(token_id=token_id) for token_id in expired[:RECORDS_PER_REQUEST_MAX]])
 
-    def _arm_idle(self) -> None:
+    def _schedule_no_op(self) -> None:
         interval_ms = self._config.get_int("metadata.max.idle.interval.ms")
         if interval_ms > 0:
             offset = self._image.offset
-            self._timers["idle"] = self._clock.call_later(interval_ms, lambda: self._write_idle(offset))
+            self._timers["idle"] = self._clock.call_later(interval_ms, lambda: self._maybe_write_no_op(offset))
 
-    def _write_idle(self, offset_before: int) -> None:
-        self._arm_idle()
+    def _maybe_write_no_op(self, offset_before: int) -> None:
+        self._schedule_no_op()
         if not self._queue and self._image.offset == offset_before:
             self._submit("idle record", lambda: Plan(records=[NoOpRecord()]))

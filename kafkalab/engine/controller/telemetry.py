@@ -72,7 +72,7 @@ class ControllerTelemetry:
 
     def watch(self, delta: MetadataDelta) -> None:
         """Remember the gauges of the resources that a metadata delta deletes. Called on standby controllers."""
-        for key in self._gone_keys(delta):
+        for key in self._removed_keys(delta):
             self._gone[key] = None
             if len(self._gone) > GONE_KEPT_MAX:
                 self._gone.popitem(last=False)
@@ -88,7 +88,7 @@ class ControllerTelemetry:
         # Report the broker gauges first, because they include the time at which this controller became active. The telemetry hub needs that
         # time before it receives the gauge removals below.
         for broker in image.brokers.values():
-            self._broker_level(broker)
+            self._report_broker_state(broker)
         # Keep the gauges of topics that were deleted and then recreated, so that these topics do not briefly appear as deleted.
         for name in image.topics_by_name:
             self._gone.pop(TopicKey(name), None)
@@ -96,16 +96,16 @@ class ControllerTelemetry:
             self._sink.level(key, None)
         self._gone.clear()
         for topic in image.topics_by_id.values():
-            self._topic_level(topic, image)
+            self._report_topic_state(topic, image)
             for partition_id, partition in topic.partitions.items():
-                self._partition_level(topic.name, partition_id, partition)
+                self._report_partition_state(topic.name, partition_id, partition)
 
     def tell(self, delta: MetadataDelta, image: MetadataImage, plan: Plan) -> None:
         """Report the changes made by a committed operation. Called on the active controller."""
-        for key in self._gone_keys(delta):
+        for key in self._removed_keys(delta):
             self._sink.level(key, None)
         for broker_id, old in delta.changed_brokers.items():
-            self._tell_broker(old, image.brokers.get(broker_id), plan)
+            self._report_broker(old, image.brokers.get(broker_id), plan)
         at_ms = float(self._clock.wall_ms())
         for topic in delta.deleted_topics.values():
             self._sink.emit(TopicDeleted(at_ms=at_ms, node_id=self._node_id, topic=topic.name))
@@ -122,23 +122,23 @@ class ControllerTelemetry:
             )
         # The initial configs of a cluster or topic are not reported as changes.
         if not delta.created_topics and not delta.changed_features:
-            self._tell_settings(plan, at_ms)
+            self._report_configs(plan, at_ms)
         if plan.feature_levels:
             self._sink.emit(FeatureLevelsSet(at_ms=at_ms, node_id=self._node_id, levels=tuple(sorted(plan.feature_levels.items()))))
-        self._tell_partitions(delta, image, plan, touched, at_ms)
-        self._add_configured(delta, image, touched)
+        self._report_partitions(delta, image, plan, touched, at_ms)
+        self._add_reconfigured_topics(delta, image, touched)
         for topic_id in touched:
             if (topic_now := image.topics_by_id.get(topic_id)) is not None:
-                self._topic_level(topic_now, image)
+                self._report_topic_state(topic_now, image)
 
-    def _gone_keys(self, delta: MetadataDelta) -> list[LevelKey]:
+    def _removed_keys(self, delta: MetadataDelta) -> list[LevelKey]:
         keys: list[LevelKey] = []
         for topic in delta.deleted_topics.values():
             keys.append(TopicKey(topic.name))
             keys += [PartitionKey(topic.name, partition_id) for partition_id in topic.partitions]
         return keys
 
-    def _tell_broker(self, old: BrokerRegistration | None, new: BrokerRegistration | None, plan: Plan) -> None:
+    def _report_broker(self, old: BrokerRegistration | None, new: BrokerRegistration | None, plan: Plan) -> None:
         at_ms = float(self._clock.wall_ms())
         if new is None:
             assert old is not None, "a changed broker is in the old or the new image"
@@ -160,9 +160,9 @@ class ControllerTelemetry:
                 self._node_id,
                 new.broker_id,
             )
-        self._broker_level(new)
+        self._report_broker_state(new)
 
-    def _tell_settings(self, plan: Plan, at_ms: float) -> None:
+    def _report_configs(self, plan: Plan, at_ms: float) -> None:
         changes: dict[tuple[ResourceKind, str], list[SettingChange]] = {}
         for record in plan.records:
             if isinstance(record, ConfigRecord) and (kind := _RESOURCE_KINDS.get(record.resource_type)):
@@ -172,14 +172,14 @@ class ControllerTelemetry:
         for (kind, name), changed in changes.items():
             self._sink.emit(SettingsChanged(at_ms=at_ms, node_id=self._node_id, kind=kind, name=name, changes=tuple(changed)))
 
-    def _tell_partitions(
+    def _report_partitions(
         self, delta: MetadataDelta, image: MetadataImage, plan: Plan, touched: dict[uuid.UUID, None], at_ms: float
     ) -> None:
         added: dict[uuid.UUID, int] = {}
         for (topic_id, partition_id), old in delta.changed_partitions.items():
             topic = image.topics_by_id[topic_id]
             new = topic.partitions[partition_id]
-            self._partition_level(topic.name, partition_id, new)
+            self._report_partition_state(topic.name, partition_id, new)
             if old is None:
                 if topic_id not in delta.created_topics:
                     added[topic_id] = added.get(topic_id, 0) + 1
@@ -187,7 +187,9 @@ class ControllerTelemetry:
                 if partition_id == 0 and (old.replicas, old.adding_replicas) != (new.replicas, new.adding_replicas):
                     # Refresh the topic gauge, because its replication factor is derived from partition 0.
                     touched[topic_id] = None
-                self._tell_change(topic.name, partition_id, old, new, plan.causes.get((topic_id, partition_id), plan.cause), at_ms)
+                self._report_partition_change(
+                    topic.name, partition_id, old, new, plan.causes.get((topic_id, partition_id), plan.cause), at_ms
+                )
         for topic_id, count in added.items():
             topic = image.topics_by_id[topic_id]
             touched[topic_id] = None
@@ -196,7 +198,7 @@ class ControllerTelemetry:
                 PartitionsAdded(at_ms=at_ms, node_id=self._node_id, topic=topic.name, old_count=new_count - count, new_count=new_count)
             )
 
-    def _tell_change(
+    def _report_partition_change(
         self, topic: str, partition_id: int, old: PartitionRegistration, new: PartitionRegistration, cause: str, at_ms: float
     ) -> None:
         if (old.adding_replicas, old.removing_replicas) != (new.adding_replicas, new.removing_replicas) or old.replicas != new.replicas:
@@ -235,14 +237,14 @@ class ControllerTelemetry:
                 )
             )
 
-    def _add_configured(self, delta: MetadataDelta, image: MetadataImage, touched: dict[uuid.UUID, None]) -> None:
+    def _add_reconfigured_topics(self, delta: MetadataDelta, image: MetadataImage, touched: dict[uuid.UUID, None]) -> None:
         for resource in delta.changed_configs:
             if resource.type == CONFIG_TOPIC and (topic := image.topic(resource.name)) is not None:
                 touched[topic.topic_id] = None
             elif resource.type == CONFIG_BROKER and resource.name == "":
                 touched.update(dict.fromkeys(image.topics_by_id))
 
-    def _broker_level(self, broker: BrokerRegistration) -> None:
+    def _report_broker_state(self, broker: BrokerRegistration) -> None:
         host, port = next(iter(broker.listeners.values()), ("", 0))
         level = BrokerLevel(
             broker_epoch=broker.broker_epoch,
@@ -254,7 +256,7 @@ class ControllerTelemetry:
         )
         self._sink.level(BrokerKey(broker.broker_id), level)
 
-    def _topic_level(self, topic: TopicImage, image: MetadataImage) -> None:
+    def _report_topic_state(self, topic: TopicImage, image: MetadataImage) -> None:
         text = image.topic_config(topic.name).get(MIN_ISR) or image.config(CONFIG_BROKER, "").get(MIN_ISR)
         level = TopicLevel(
             topic_id=uuid_to_text(topic.topic_id),
@@ -267,7 +269,7 @@ class ControllerTelemetry:
         )
         self._sink.level(TopicKey(topic.name), level)
 
-    def _partition_level(self, topic: str, partition_id: int, partition: PartitionRegistration) -> None:
+    def _report_partition_state(self, topic: str, partition_id: int, partition: PartitionRegistration) -> None:
         level = PartitionLevel(
             leader=partition.leader,
             leader_epoch=partition.leader_epoch,

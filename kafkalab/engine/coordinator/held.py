@@ -13,7 +13,7 @@ from kafkalab.engine.coordinator.result import CoordinatorRecord
 from kafkalab.engine.protocol.record_parts import RecordKey, RecordValue
 
 
-class _Held:
+class _HeldRecord:
     """The latest record that an open transaction has written for a key."""
 
     __slots__ = ("is_outdated", "number", "value")
@@ -28,7 +28,7 @@ class HeldRecords:
     """The records that open transactions have written to one partition, in log order."""
 
     def __init__(self) -> None:
-        self.by_key: Final[dict[RecordKey, dict[int, _Held]]] = {}
+        self.by_key: Final[dict[RecordKey, dict[int, _HeldRecord]]] = {}
         """The records of open transactions, indexed by record key and then by producer id."""
         self._keys: dict[int, dict[RecordKey, None]] = {}
         """The record keys written by each open transaction, indexed by producer id."""
@@ -39,7 +39,7 @@ class HeldRecords:
     def hold(self, producer_id: int, key: RecordKey, value: RecordValue | None) -> None:
         """Buffer a record until its transaction completes."""
         self._count += 1
-        self.by_key.setdefault(key, {})[producer_id] = _Held(self._count, value)
+        self.by_key.setdefault(key, {})[producer_id] = _HeldRecord(self._count, value)
         self._keys.setdefault(producer_id, {})[key] = None
         self.on_held(key)
 

@@ -30,7 +30,7 @@ class LoadQueue:
         """Queue a shard for loading."""
         self._steps.append(step)
         if not self._timer.is_set:
-            self._begin_turn()
+            self._start_time_slice()
         elif not self._is_over:
             self._work()
 
@@ -39,9 +39,9 @@ class LoadQueue:
         self._steps.clear()
         self._timer.cancel()
 
-    def _begin_turn(self) -> None:
+    def _start_time_slice(self) -> None:
         if self._steps:
-            self._timer.set(0, self._begin_turn)
+            self._timer.set(0, self._start_time_slice)
             self._ends_ms = self._clock.now_ms() + SLICE_MS_MAX
             self._is_over = False
             self._work()

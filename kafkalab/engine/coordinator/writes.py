@@ -83,7 +83,7 @@ class _Write:
         self.deadline_ms = deadline_ms
 
 
-class _CombinedAnswer:
+class _CombinedResult:
     """Combines the results of several batches into one result: the first error, or NONE once all batches are committed."""
 
     __slots__ = ("_answer", "_due")
@@ -145,7 +145,7 @@ class PendingWrites:
             self._answer(answer, Errors.NONE)
             return
         if answer is not None and len(batches) > 1:
-            answer = _CombinedAnswer(answer, len(batches))
+            answer = _CombinedResult(answer, len(batches))
         for part, batch in batches:
             if producer is None:
                 self._append(part, batch, answer)

@@ -104,13 +104,13 @@ def _walk(layout: Layout, part: Any, prefix: str) -> Iterator[tuple[HeldField, _
             if field.message is not None and holder[key] is not None:
                 yield from _walk(field.message, holder[key], f"{inner_path}.")
             elif field.kafka_type == "records":
-                yield from _of_records(part, path)
+                yield from _record_fields(part, path)
             elif field.kafka_type in ("string", "bool", *_RANGES):
                 nullable = field.nullable and not field.is_array
                 yield HeldField(inner_path, field.kafka_type, holder[key], nullable), partial(holder.__setitem__, key)
 
 
-def _of_records(part: dict[str, Any], path: str) -> Iterator[tuple[HeldField, _Setter]]:
+def _record_fields(part: dict[str, Any], path: str) -> Iterator[tuple[HeldField, _Setter]]:
     sent = part["records"] or b""
     try:
         batch = up_convert(sent, ConversionBudget())

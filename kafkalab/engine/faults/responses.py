@@ -58,10 +58,10 @@ def with_errors(api_key: ApiKey, version: int, response: Body, subjects: Sequenc
     """
     if api_key not in BY_ROWS:
         return None
-    return _marked(layout_of_schema(response_schema(api_key, version)), response, subjects, error, message)
+    return _with_errors(layout_of_schema(response_schema(api_key, version)), response, subjects, error, message)
 
 
-def _marked(layout: Layout, part: Body, subjects: Sequence[RuleSubject], error: Errors, message: str) -> Body | None:
+def _with_errors(layout: Layout, part: Body, subjects: Sequence[RuleSubject], error: Errors, message: str) -> Body | None:
     for array in layout.fields:
         inner = array.message
         if not array.is_array or inner is None or not _has_errors(inner):
@@ -77,7 +77,7 @@ def _marked(layout: Layout, part: Body, subjects: Sequence[RuleSubject], error: 
         places = {(name, row.get(name)): at for at, row in enumerate(rows) for name in key_fields}
         for identity, own in by_key.items():
             at, key = places.get(identity), _key(inner, own[0])
-            row = _marked(inner, key if at is None else rows[at], own, error, message) or _failed(inner, key, error, message)
+            row = _with_errors(inner, key if at is None else rows[at], own, error, message) or _failed(inner, key, error, message)
             if row is None:
                 return None
             if at is None:

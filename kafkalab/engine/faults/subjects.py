@@ -74,14 +74,14 @@ def subjects_of(api_key: int, request: Mapping[str, Any], name_of: TopicNames) -
     found: list[RuleSubject] = []
     if api_key in _GROUP_ONLY_APIS:
         return [RuleSubject(group=request["group_id"])]
-    _sift(request, "", RuleSubject(), name_of, lambda subject: bool(found.append(subject)))  # type: ignore[func-returns-value]
+    _filter_subjects(request, "", RuleSubject(), name_of, lambda subject: bool(found.append(subject)))  # type: ignore[func-returns-value]
     return found
 
 
 def without(request: Mapping[str, Any], subjects: Sequence[RuleSubject], name_of: TopicNames) -> dict[str, Any] | None:
     """Return the request without the given resources, such as partitions or groups. Return None if no resources remain."""
     taken = set(subjects)
-    rest: dict[str, Any] | None = _sift(request, "", RuleSubject(), name_of, lambda subject: subject not in taken)
+    rest: dict[str, Any] | None = _filter_subjects(request, "", RuleSubject(), name_of, lambda subject: subject not in taken)
     return rest
 
 
@@ -91,7 +91,7 @@ def named(subjects: Sequence[RuleSubject]) -> str:
     return ", ".join(names[:SUBJECTS_NAMED_MAX] + ["…"] * (len(names) > SUBJECTS_NAMED_MAX))
 
 
-def _sift(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: Callable[[RuleSubject], bool]) -> Any:
+def _filter_subjects(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: Callable[[RuleSubject], bool]) -> Any:
     """Filter a request or one of its array elements, retaining only the resources that ``keeps`` accepts. Return None if no resources
     remain.
     """
@@ -102,7 +102,7 @@ def _sift(part: Any, kind: str, outer: RuleSubject, name_of: TopicNames, keeps: 
     if array is None:
         return part if keeps(subject) else None
     inner = KEY_TYPES.get(part["key_type"], "") if "key_type" in part else SUBJECT_LISTS[array]
-    kept = [rest for element in part[array] if (rest := _sift(element, inner, subject, name_of, keeps)) is not None]
+    kept = [rest for element in part[array] if (rest := _filter_subjects(element, inner, subject, name_of, keeps)) is not None]
     return {**part, array: kept} if kept else None
 
 

@@ -93,7 +93,7 @@ def read_cells(read: Callable[[int], LogPiece], first_offset: int, end_offset: i
         if bytes_left <= 0:
             end_offset = header.base_offset
             break
-        standing = _standing(part, header)
+        standing = _transaction_status(part, header)
         for record in records_of(part.data, at, header):
             bytes_left -= len(record.key or b"") + len(record.value or b"")
             if record.offset >= end_offset:
@@ -123,7 +123,7 @@ def _batches(read: Callable[[int], LogPiece], piece: LogPiece, end_offset: int) 
         piece = read(next_offset)
 
 
-def _standing(piece: LogPiece, header: BatchHeader) -> Standing:
+def _transaction_status(piece: LogPiece, header: BatchHeader) -> Standing:
     if not header.is_transactional:
         return "plain"
     producer_id, offset = header.producer_id, header.base_offset
@@ -175,7 +175,7 @@ class _Replacements:
                 piece, at, header = batch
                 records_left -= header.record_count + _RECORDS_PER_HEADER
                 bytes_left -= header.size_bytes
-                if header.record_count and not header.is_control and _standing(piece, header) in ("plain", "committed"):
+                if header.record_count and not header.is_control and _transaction_status(piece, header) in ("plain", "committed"):
                     payload = bytes(records_payload(piece.data, at, header))
                     bytes_left -= max(0, len(payload) - header.size_bytes)
                     self._search(payload, header)

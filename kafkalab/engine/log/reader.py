@@ -237,7 +237,7 @@ def check_offset_index(path: Path) -> bool:
             f"which is less than the base offset {base_offset}"
         )
     if len(content) % _OFFSET_ENTRY.size:
-        raise StorageError(f"Index file {path.absolute()} is corrupt, found {_odd_bytes(content, _OFFSET_ENTRY)}")
+        raise StorageError(f"Index file {path.absolute()} is corrupt, found {_bad_size_message(content, _OFFSET_ENTRY)}")
     return True
 
 
@@ -259,10 +259,10 @@ def check_time_index(path: Path) -> None:
         if relative < 0:
             raise StorageError(f"{what} offset is {base_offset + relative} which is less than the first offset {base_offset}")
     if len(content) % _TIME_ENTRY.size:
-        raise StorageError(f"Time index file {path.absolute()} is corrupt, found {_odd_bytes(content, _TIME_ENTRY)}")
+        raise StorageError(f"Time index file {path.absolute()} is corrupt, found {_bad_size_message(content, _TIME_ENTRY)}")
 
 
-def _odd_bytes(content: bytes, entry: Struct) -> str:
+def _bad_size_message(content: bytes, entry: Struct) -> str:
     return f"{len(content)} bytes which is neither positive nor a multiple of {entry.size}"
 
 

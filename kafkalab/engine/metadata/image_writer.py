@@ -49,7 +49,7 @@ def image_records(image: MetadataImage) -> Iterator[MetadataRecord]:
         yield _broker_record(broker)
     for _, controller in sorted(image.controllers.items()):
         yield _controller_record(controller)
-    for topic in sorted(image.topics_by_id.values(), key=_creation):
+    for topic in sorted(image.topics_by_id.values(), key=_creation_offset):
         yield TopicRecord(name=topic.name, topic_id=topic.topic_id)
         for partition_id, partition in sorted(topic.partitions.items()):
             yield _partition_record(topic, partition_id, partition)
@@ -67,7 +67,7 @@ def image_records(image: MetadataImage) -> Iterator[MetadataRecord]:
     yield from image.delegation_tokens.values()
 
 
-def _creation(topic: TopicImage) -> int:
+def _creation_offset(topic: TopicImage) -> int:
     return topic.created_offset
 
 
@@ -79,7 +79,7 @@ def _feature_records(features: Mapping[str, int]) -> Iterator[MetadataRecord]:
             yield FeatureLevelRecord(name=name, feature_level=level)
 
 
-def _end_points(listeners: Mapping[str, tuple[str, int]], protocols: Mapping[str, int]) -> tuple[BrokerEndpoint, ...]:
+def _endpoints(listeners: Mapping[str, tuple[str, int]], protocols: Mapping[str, int]) -> tuple[BrokerEndpoint, ...]:
     return tuple(
         BrokerEndpoint(name=name, host=host, port=port, security_protocol=protocols.get(name, 0))
         for name, (host, port) in listeners.items()
@@ -96,7 +96,7 @@ def _broker_record(broker: BrokerRegistration) -> MetadataRecord:
         is_migrating_zk_broker=broker.is_migrating_zk_broker,
         incarnation_id=broker.incarnation_id,
         broker_epoch=broker.broker_epoch,
-        end_points=_end_points(broker.listeners, broker.security_protocols),
+        end_points=_endpoints(broker.listeners, broker.security_protocols),
         features=_ranges(broker.features),
         rack=broker.rack,
         fenced=broker.fenced,
@@ -111,7 +111,7 @@ def _controller_record(controller: ControllerRegistration) -> MetadataRecord:
         controller_id=controller.controller_id,
         incarnation_id=controller.incarnation_id,
         zk_migration_ready=controller.zk_migration_ready,
-        end_points=_end_points(controller.listeners, controller.security_protocols),
+        end_points=_endpoints(controller.listeners, controller.security_protocols),
         features=_ranges(controller.features),
     )
 

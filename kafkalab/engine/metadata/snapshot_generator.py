@@ -109,10 +109,10 @@ class SnapshotGenerator:
             self._begin(image, f"the metadata log grew by {self._loader.bytes_since_snapshot} bytes")
         elif self._max_interval_ms and self._clock.now_ms() - self._last_ms >= self._max_interval_ms:
             self._begin(image, f"{self._max_interval_ms} ms have passed since the last snapshot")
-        elif self._have_partitions_changed_often(image):
+        elif self._has_many_partition_changes(image):
             self._begin(image, f"partitions changed {self._partition_changes} times since the last snapshot")
 
-    def _have_partitions_changed_often(self, image: MetadataImage) -> bool:
+    def _has_many_partition_changes(self, image: MetadataImage) -> bool:
         return (
             self._partition_changes >= PARTITION_CHANGES_MIN
             and self._clock.now_ms() - self._partition_changed_ms >= SETTLED_MS
@@ -134,9 +134,9 @@ class SnapshotGenerator:
             self._later(image_records(frozen), frozen.features[METADATA_VERSION_FEATURE])
 
     def _later(self, records: Iterator[MetadataRecord], metadata_version: int) -> None:
-        self._timer.set(0.0, lambda: self._write_some(records, metadata_version))
+        self._timer.set(0.0, lambda: self._write_chunk(records, metadata_version))
 
-    def _write_some(self, records: Iterator[MetadataRecord], metadata_version: int) -> None:
+    def _write_chunk(self, records: Iterator[MetadataRecord], metadata_version: int) -> None:
         writer = self._writer
         assert writer is not None, "the timer runs only while a snapshot is written"
         if not writer.file.is_open:
@@ -149,11 +149,11 @@ class SnapshotGenerator:
                 writer.append(values)
                 self._later(records, metadata_version)
             else:
-                writer.freeze(lambda error: self._frozen(writer, error))
+                writer.freeze(lambda error: self._on_frozen(writer, error))
         except OSError as error:
             self._failed(writer.snapshot_id, error)
 
-    def _frozen(self, writer: SnapshotWriter, error: OSError | None) -> None:
+    def _on_frozen(self, writer: SnapshotWriter, error: OSError | None) -> None:
         if writer is not self._writer:
             return
         self._writer = None

@@ -101,7 +101,7 @@ def _response_reader(api_key: int, version: int) -> Reader:
 
 
 @cache
-def _viewing_response_reader(api_key: int, version: int) -> Reader:
+def _zero_copy_response_reader(api_key: int, version: int) -> Reader:
     return compile_reader(with_record_views(_response_layout(api_key, version)))
 
 
@@ -209,7 +209,7 @@ def decode_response(api_key: int, version: int, data: bytes, offset: int = 0) ->
 
 def decode_response_in_place(api_key: int, version: int, data: bytes, offset: int = 0) -> Any:
     """Like :func:`decode_response`, but ``records`` fields are views into ``data``. The views keep the whole buffer in memory."""
-    return read_with(_viewing_response_reader(api_key, version), data, offset)[0]
+    return read_with(_zero_copy_response_reader(api_key, version), data, offset)[0]
 
 
 def read_response_header(api_key: int, version: int, frame: bytes, offset: int = 0) -> tuple[int, int]:

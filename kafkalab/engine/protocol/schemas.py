@@ -120,7 +120,7 @@ def _with_description(group: Schema) -> Schema:
     )(group)
 
 
-def _asking_for_description(response: Schema) -> Schema:
+def _with_topology_description_required(response: Schema) -> Schema:
     """Derive a response schema that adds ``topology_description_required``. The new schema also widens ``acceptable_recovery_lag`` to 64
     bits and moves it after ``task_offset_interval``.
     """
@@ -145,7 +145,7 @@ _RESPONSES: Final[Mapping[tuple[int, int], _Change]] = {
     (ApiKey.API_VERSIONS, 5): _change(),
     (ApiKey.TXN_OFFSET_COMMIT, 6): _TOPICS_BY_ID,
     (ApiKey.DELETE_GROUPS, 3): _in_each("results", _change(_declare("error_message", str | None, "string"))),
-    (ApiKey.STREAMS_GROUP_HEARTBEAT, 1): _asking_for_description,
+    (ApiKey.STREAMS_GROUP_HEARTBEAT, 1): _with_topology_description_required,
     (ApiKey.STREAMS_GROUP_DESCRIBE, 1): _in_each("groups", _with_description),
 }
 

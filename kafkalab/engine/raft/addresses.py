@@ -62,19 +62,19 @@ class AddressBook:
         announced = self._announced_leader
         if announced is not None and announced[0] == node_id == leader_id:
             return announced[1]
-        return self._of_voter(node_id) or self._joining.get(node_id) or self._bootstrap.get(node_id)
+        return self._voter_address(node_id) or self._joining.get(node_id) or self._bootstrap.get(node_id)
 
     def of_leader(self, leader_id: int) -> Address | None:
         """Return the leader's address, or None if it is unknown. If this member is the leader, return its own address."""
         if leader_id == self._local.key.id:
-            return self._own or self._of_voter(leader_id)
+            return self._local_address or self._voter_address(leader_id)
         return self.of(leader_id, leader_id)
 
-    def _of_voter(self, node_id: int) -> Address | None:
+    def _voter_address(self, node_id: int) -> Address | None:
         return self._history.voters.address(node_id, self._listener_name)
 
     @property
-    def _own(self) -> Address | None:
+    def _local_address(self) -> Address | None:
         return self._local.endpoints.get(self._listener_name)
 
     @property
@@ -84,7 +84,7 @@ class AddressBook:
 
     def nodes_to_ask(self) -> list[int]:
         """The nodes to ask for the current leader: the bootstrap servers and all other voters."""
-        return [*(node_id for node_id, address in self._bootstrap.items() if address != self._own), *self.other_voters]
+        return [*(node_id for node_id, address in self._bootstrap.items() if address != self._local_address), *self.other_voters]
 
     def own_endpoints(self) -> list[BeginQuorumEpochRequest.LeaderEndpoint.Body]:
         """This member's listeners, in the format used in requests."""

@@ -70,7 +70,7 @@ class CommitFeed:
         assert high_watermark >= self._high_watermark, "what is committed stays committed"
         self._high_watermark = high_watermark
         if not self._is_running and not self._next_turn.is_set:
-            self._take_turn()
+            self._deliver_committed()
 
     def stop(self) -> None:
         """Stop delivering committed records. If a snapshot is only partly loaded, the load is abandoned."""
@@ -78,27 +78,27 @@ class CommitFeed:
         self._loading = None
         self._next_turn.cancel()
 
-    def _take_turn(self) -> None:
+    def _deliver_committed(self) -> None:
         self._is_running = True
         records = 0
         try:
             while not self._is_stopped and self.next_offset < self._high_watermark:
                 if records >= RECORDS_PER_TURN_MAX:
-                    self._next_turn.set(0.0, self._take_turn)
+                    self._next_turn.set(0.0, self._deliver_committed)
                     break
-                records += self._deliver_some()
+                records += self._deliver_next()
         finally:
             self._is_running = False
         self._on_delivered()
 
-    def _deliver_some(self) -> int:
+    def _deliver_next(self) -> int:
         """Deliver the next few committed records to the Raft listener, and return how many were delivered."""
         loading = self._loading
         if loading is None or not self._log.has_snapshot(loading[0].snapshot_id):
             # If the snapshot was deleted while it was loading, start over with a newer snapshot. One must exist, because a snapshot is
             # deleted only after the log start offset has passed it.
             self._loading = None
-            snapshot = self._snapshot_due()
+            snapshot = self._snapshot_to_load()
             self._has_begun = True
             if snapshot is None:
                 return self._deliver_batches()
@@ -134,7 +134,7 @@ class CommitFeed:
         self._notify_waiting()
         return self.next_offset - first
 
-    def _snapshot_due(self) -> SnapshotReader | None:
+    def _snapshot_to_load(self) -> SnapshotReader | None:
         """Return the snapshot that the Raft listener must load before it can receive more batches, or None.
 
         A snapshot is needed at startup, and whenever the next offset to deliver is below the log start offset.

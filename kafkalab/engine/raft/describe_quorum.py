@@ -20,7 +20,7 @@ def describe_quorum(
 ) -> DescribeQuorumResponse.Body:
     """Handle DescribeQuorum, which only the leader can serve. Voters' directory ids are included only if the log contains them."""
     if not messages.is_for_the_log(request):
-        return _no_such_log(request)
+        return _unknown_partition_response(request)
     state, local = quorum.state, quorum.local_key
     if not isinstance(state, LeaderState):
         return messages.describe_quorum_response(Errors.NOT_LEADER_OR_FOLLOWER, leader_id=state.leader_id, epoch=state.epoch)
@@ -54,7 +54,7 @@ def describe_quorum(
     )
 
 
-def _no_such_log(request: DescribeQuorumRequest) -> DescribeQuorumResponse.Body:
+def _unknown_partition_response(request: DescribeQuorumRequest) -> DescribeQuorumResponse.Body:
     """Reject every partition in the request."""
     nothing: DescribeQuorumResponse.Partition.Body = {
         "leader_id": 0,

@@ -57,7 +57,7 @@ class ElectionRequests:
         self._reporter = reporter
         self._config = config
 
-    def _refusal(self, request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest) -> Errors:
+    def _validate_request(self, request: VoteRequest | BeginQuorumEpochRequest | EndQuorumEpochRequest) -> Errors:
         """Validate a request and return an error code, or NONE if the request is valid. A request is rejected if this member has stopped,
         the cluster id is wrong, or the partition is not the metadata log.
         """
@@ -100,7 +100,7 @@ class ElectionRequests:
     def handle_vote(self, request: VoteRequest) -> VoteResponse.Body:
         """Handle a vote or pre-vote request."""
         quorum = self._quorum
-        if refusal := self._refusal(request):
+        if refusal := self._validate_request(request):
             return {"error_code": refusal}
         vote = request.topics[0].partitions[0]
         candidate = VoterKey.of(vote.replica_id, vote.replica_directory_id)
@@ -154,7 +154,7 @@ class ElectionRequests:
 
     def handle_begin_quorum_epoch(self, request: BeginQuorumEpochRequest) -> BeginQuorumEpochResponse.Body:
         """Handle a BeginQuorumEpoch request, in which a new leader announces its epoch."""
-        if refusal := self._refusal(request):
+        if refusal := self._validate_request(request):
             return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
         error = self._handle_leader_claim(request, translatable("controller {node_id} was elected"))
@@ -165,7 +165,7 @@ class ElectionRequests:
 
     def handle_end_quorum_epoch(self, request: EndQuorumEpochRequest) -> EndQuorumEpochResponse.Body:
         """Handle an EndQuorumEpoch request, in which a leader resigns and lists its preferred successors."""
-        if refusal := self._refusal(request):
+        if refusal := self._validate_request(request):
             return {"error_code": refusal}
         partition = request.topics[0].partitions[0]
         error = self._handle_leader_claim(request, translatable("controller {node_id} was the leader"))

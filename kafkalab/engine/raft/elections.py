@@ -64,9 +64,9 @@ class Elections:
             self._watch_leader(state)
         elif isinstance(state, UnattachedState):
             if self._quorum.can_start_election:
-                self._at(state.deadline_ms, lambda: self.start_election(translatable("no leader is known")))
+                self._schedule_at(state.deadline_ms, lambda: self.start_election(translatable("no leader is known")))
         elif isinstance(state, ResignedState):
-            self._at(
+            self._schedule_at(
                 state.deadline_ms,
                 lambda: self._quorum.transition_to_unattached(state.epoch + 1, translatable("this node resigned in the previous epoch")),
             )
@@ -77,7 +77,7 @@ class Elections:
             timer.cancel()
         self._timers.clear()
 
-    def _at(self, deadline_ms: float, action: Callable[[], None]) -> None:
+    def _schedule_at(self, deadline_ms: float, action: Callable[[], None]) -> None:
         def due() -> None:
             self._timers.discard(timer)
             action()
@@ -90,7 +90,7 @@ class Elections:
         if not self._quorum.can_start_election:
             return
         if state.deadline_ms > self._clock.now_ms():
-            self._at(state.deadline_ms, lambda: self._watch_leader(state))
+            self._schedule_at(state.deadline_ms, lambda: self._watch_leader(state))
             return
         no_answer = translatable("no fetch response from controller {node_id} for {ms} ms").format(
             node_id=state.leader_id, ms=self._config.fetch_timeout_ms
@@ -111,7 +111,7 @@ class Elections:
     def start_election_after(self, backoff_ms: float, cause: str, *, is_successor: bool) -> None:
         """Start an election after a delay, unless there is a new leader by then."""
         self.stop()
-        self._at(self._clock.now_ms() + backoff_ms, lambda: self.start_election(cause, is_successor=is_successor))
+        self._schedule_at(self._clock.now_ms() + backoff_ms, lambda: self.start_election(cause, is_successor=is_successor))
 
     def start_election(self, cause: str, *, retries: int = 0, is_successor: bool = False) -> None:
         """Start an election with a pre-vote. The preferred successor of the old leader skips the pre-vote."""
@@ -131,11 +131,11 @@ class Elections:
 
     def _become_leader(self, candidate: CandidateState) -> None:
         self._quorum.transition_to_leader(
-            candidate, translatable("controllers {ids} voted for this node").format(ids=_names_of(candidate.granted))
+            candidate, translatable("controllers {ids} voted for this node").format(ids=_format_ids(candidate.granted))
         )
 
     def _request_votes(self, state: ProspectiveState | CandidateState) -> None:
-        self._at(state.deadline_ms, lambda: self._handle_timeout(state))
+        self._schedule_at(state.deadline_ms, lambda: self._handle_timeout(state))
         for voter in self._quorum.voters:
             if voter.key.id != self._quorum.node_id:
                 self.request_vote(state, voter.key.id)
@@ -216,7 +216,7 @@ class Elections:
                 self._maybe_back_off(state)
         elif state.is_won:
             self._become_candidate(
-                state, translatable("this node received pre-votes from controllers {ids}").format(ids=_names_of(state.granted))
+                state, translatable("this node received pre-votes from controllers {ids}").format(ids=_format_ids(state.granted))
             )
         elif state.leader_id == UNKNOWN_LEADER:
             if state.is_lost:
@@ -230,13 +230,13 @@ class Elections:
             return
         state.is_backing_off = True
         deadline_ms = self._clock.now_ms() + self._timeouts.backoff_ms(state.retries)
-        self._at(min(state.deadline_ms, deadline_ms), lambda: self._handle_timeout(state))
+        self._schedule_at(min(state.deadline_ms, deadline_ms), lambda: self._handle_timeout(state))
 
     def _retry(self, state: ProspectiveState | CandidateState, voter_id: int, attempt: int) -> None:
         delay_ms = self._config.retry_delay_ms(attempt, RETRY_BACKOFF_MAX_MS)
-        self._at(self._clock.now_ms() + delay_ms, lambda: self.request_vote(state, voter_id, attempt + 1))
+        self._schedule_at(self._clock.now_ms() + delay_ms, lambda: self.request_vote(state, voter_id, attempt + 1))
 
 
-def _names_of(node_ids: Iterable[int]) -> str:
+def _format_ids(node_ids: Iterable[int]) -> str:
     """Format the node ids as a string, in ascending order."""
     return ", ".join(str(node_id) for node_id in sorted(node_ids))

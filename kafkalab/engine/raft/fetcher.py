@@ -258,7 +258,7 @@ class Fetcher:
         try:
             # Drop batches from a later epoch. A different leader wrote them after the request was sent (KAFKA-18723).
             data = bytes(before_epoch_after(partition.records, self._quorum.epoch))
-            self._check_unbroken(data)
+            self._check_contiguous(data)
             self._log.append_as_follower(data)
         except ApiError as error:
             if error.error is Errors.KAFKA_STORAGE_ERROR:
@@ -269,7 +269,7 @@ class Fetcher:
         self._history.handle_appended(data, self._log)
         return True
 
-    def _check_unbroken(self, data: bytes) -> None:
+    def _check_contiguous(self, data: bytes) -> None:
         """Check that the fetched batches have consecutive offsets and that their epochs do not decrease. The metadata log is not compacted,
         so offsets are never skipped.
 

@@ -115,7 +115,7 @@ class LeaderDuties:
         }
 
         def handle_response(response: BeginQuorumEpochResponse | None) -> None:
-            self._note_leader(response, voter_id)
+            self._handle_leader_and_epoch(response, voter_id)
 
         self._network.send(
             voter_id,
@@ -125,7 +125,7 @@ class LeaderDuties:
             timeout_ms=self._config.request_timeout_ms,
         )
 
-    def _note_leader(self, response: BeginQuorumEpochResponse | EndQuorumEpochResponse | None, voter_id: int) -> bool:
+    def _handle_leader_and_epoch(self, response: BeginQuorumEpochResponse | EndQuorumEpochResponse | None, voter_id: int) -> bool:
         """Process the epoch and leader reported in a response. Return whether the request was accepted."""
         if response is None or self._quorum.is_closed:
             return False
@@ -177,7 +177,7 @@ class LeaderDuties:
         }
 
         def handle_response(response: EndQuorumEpochResponse | None) -> None:
-            is_accepted = self._note_leader(response, voter_id)
+            is_accepted = self._handle_leader_and_epoch(response, voter_id)
             if self._quorum.state is not state or self._quorum.is_closed:
                 return
             if not is_accepted:

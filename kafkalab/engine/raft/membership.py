@@ -81,7 +81,7 @@ class Membership:
         if self._quorum.is_voter:
             if self._should_update():
                 update = voter_messages.update_request(self._cluster_id, self._local, epoch=state.epoch)
-                self._send(state, ApiKey.UPDATE_RAFT_VOTER, update, self._updated)
+                self._send(state, ApiKey.UPDATE_RAFT_VOTER, update, self._handle_update_response)
         elif self._is_joining and self._history.kraft_version > 0:
             old = self._history.voters.get(self._local.key.id)
             if old is not None:
@@ -89,11 +89,11 @@ class Membership:
                     state,
                     ApiKey.REMOVE_RAFT_VOTER,
                     voter_messages.remove_request(self._cluster_id, old.key),
-                    partial(_note_refusal, ApiKey.REMOVE_RAFT_VOTER),
+                    partial(_log_rejection, ApiKey.REMOVE_RAFT_VOTER),
                 )
             else:
                 body = voter_messages.add_request(self._cluster_id, self._local, timeout_ms=self._config.request_timeout_ms)
-                self._send(state, ApiKey.ADD_RAFT_VOTER, body, partial(_note_refusal, ApiKey.ADD_RAFT_VOTER))
+                self._send(state, ApiKey.ADD_RAFT_VOTER, body, partial(_log_rejection, ApiKey.ADD_RAFT_VOTER))
 
     def _should_update(self) -> bool:
         if self._history.kraft_version == 0:
@@ -108,7 +108,7 @@ class Membership:
 
         self._network.send(state.leader_id, api_key, body, answered, timeout_ms=self._config.request_timeout_ms)
 
-    def _updated(self, response: UpdateRaftVoterResponse) -> None:
+    def _handle_update_response(self, response: UpdateRaftVoterResponse) -> None:
         leader = response.current_leader
         address = (leader.host, leader.port) if leader.host else None
         self._quorum.maybe_transition(leader.leader_id, leader.leader_epoch, translatable("reported in the leader's response"), address)
@@ -116,6 +116,6 @@ class Membership:
         self._has_updated_leader = response.error_code in (Errors.NONE, Errors.UNSUPPORTED_VERSION)
 
 
-def _note_refusal(api_key: ApiKey, response: AddRaftVoterResponse | RemoveRaftVoterResponse) -> None:
+def _log_rejection(api_key: ApiKey, response: AddRaftVoterResponse | RemoveRaftVoterResponse) -> None:
     if response.error_code not in _EXPECTED:
         log.warning("The leader rejected %s with error %s: %s", api_key.name, response.error_code, response.error_message)

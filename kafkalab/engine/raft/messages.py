@@ -28,12 +28,12 @@ if TYPE_CHECKING:
     )
 
 
-class _NamesCluster(Protocol):
+class _HasClusterId(Protocol):
     @property
     def cluster_id(self) -> str | None: ...
 
 
-def is_foreign(request: _NamesCluster, cluster_id: str | None) -> bool:
+def is_foreign(request: _HasClusterId, cluster_id: str | None) -> bool:
     """Whether a request is addressed to another cluster. Older request versions have no cluster id and are accepted."""
     return request.cluster_id is not None and cluster_id is not None and request.cluster_id != cluster_id
 

@@ -390,7 +390,7 @@ class RaftNode:
             # A new leader is taking over. Defer the shutdown so that this node can still respond to the new leader's request.
             self._clock.call_later(0, self._finish_shutdown)
         if isinstance(old, CandidateState) and isinstance(new, LeaderState):
-            self._begin_leading(old, new)
+            self._start_leading(old, new)
         else:
             self._begin(new)
 
@@ -417,7 +417,7 @@ class RaftNode:
         elif isinstance(state, ResignedState):
             self._duties.announce_resignation(state)
 
-    def _begin_leading(self, candidate: CandidateState, state: LeaderState) -> None:
+    def _start_leading(self, candidate: CandidateState, state: LeaderState) -> None:
         votes = tuple(sorted(candidate.granted))
         self._reporter.elected(state.epoch, votes, candidate.cause)
         self._changes.begin()

@@ -128,7 +128,7 @@ class SnapshotFetcher:
             timeout_ms=self._config.request_timeout_ms,
         )
 
-    def _try_again(self) -> None:
+    def _retry(self) -> None:
         self._attempts += 1
         if self._attempts >= ATTEMPTS_PER_CHUNK:
             self._end("the leader is not responding")
@@ -155,7 +155,7 @@ class SnapshotFetcher:
         if file is not self._file:
             return
         if response is None or response.error_code != Errors.NONE:
-            self._try_again()
+            self._retry()
             return
         if len(response.topics) != 1 or len(response.topics[0].partitions) != 1:
             self._end("the leader's response does not match the request")
@@ -176,9 +176,9 @@ class SnapshotFetcher:
         elif not data or file.size_bytes + len(data) > partition.size:
             self._end(f"the leader sent {len(data)} bytes, but {partition.size - file.size_bytes} bytes remained")
         else:
-            self._take(file, data, partition.size)
+            self._append_chunk(file, data, partition.size)
 
-    def _take(self, file: SnapshotFile, data: bytes, size: int) -> None:
+    def _append_chunk(self, file: SnapshotFile, data: bytes, size: int) -> None:
         self._attempts = 0
         self._quorum.extend_fetch_timeout()
         try:
@@ -204,20 +204,20 @@ class SnapshotFetcher:
             log.error(
                 "The snapshot from controller %d is corrupt. Renaming it to %s: %s",
                 self._leader_id,
-                self._set_aside(file).name,
+                self._quarantine(file).name,
                 corrupt,
             )
             self._end("it is corrupt")
             return
-        file.freeze(lambda error: self._frozen(file, error))
+        file.freeze(lambda error: self._on_frozen(file, error))
 
-    def _set_aside(self, file: SnapshotFile) -> Path:
+    def _quarantine(self, file: SnapshotFile) -> Path:
         try:
             return file.set_aside()
         except OSError as error:
             self._disk_failed(file.snapshot_id, error)
 
-    def _frozen(self, file: SnapshotFile, error: OSError | None) -> None:
+    def _on_frozen(self, file: SnapshotFile, error: OSError | None) -> None:
         if file is not self._file:
             # The fetch has been stopped.
             return

@@ -53,12 +53,12 @@ class SnapshottedLog:
             except CorruptMetadataSnapshot as corrupt:
                 if latest.is_bootstrap:
                     raise
-                self._check_without(snapshots, latest, corrupt)
+                self._check_can_start_without(snapshots, latest, corrupt)
                 log.error("%s. Skipped the corrupt snapshot and renamed it to %s", corrupt, snapshots.set_aside(latest).name)
             else:
                 return
 
-    def _check_without(self, snapshots: SnapshotStore, latest: SnapshotId, corrupt: CorruptMetadataSnapshot) -> None:
+    def _check_can_start_without(self, snapshots: SnapshotStore, latest: SnapshotId, corrupt: CorruptMetadataSnapshot) -> None:
         """Raise an error if the node cannot start without the corrupt snapshot. In that case the file is left in place for an operator to
         examine.
         """

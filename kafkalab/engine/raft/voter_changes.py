@@ -54,7 +54,7 @@ _NO_COMMIT_YET: Final = "Request timed out waiting for leader to establish HWM a
 
 
 @dataclass(slots=True, eq=False)
-class _Pending:
+class _PendingChange:
     """The voter change in progress. There is at most one at a time."""
 
     key: VoterKey
@@ -90,7 +90,7 @@ class VoterChanges:
         self._network = network
         self._clock = clock
         self._config = config
-        self._pending: _Pending | None = None
+        self._pending: _PendingChange | None = None
         # The static voters, with the endpoints and directory ids that they reported. Used only while kraft.version is 0.
         self._static_voters: VoterSet | None = None
 
@@ -133,7 +133,7 @@ class VoterChanges:
 
     def handle_add(self, request: AddRaftVoterRequest, respond: Respond) -> None:
         """Handle AddRaftVoter: promote a caught-up observer to voter."""
-        state = self._leading(request, respond)
+        state = self._leader_state_or_reject(request, respond)
         if state is None:
             return
         key = VoterKey.of(request.voter_id, request.voter_directory_id)
@@ -164,7 +164,7 @@ class VoterChanges:
             version=_API_VERSIONS_VERSION,
         )
 
-    def _handle_api_versions(self, pending: _Pending, state: LeaderState, response: ApiVersionsResponse | None) -> None:
+    def _handle_api_versions(self, pending: _PendingChange, state: LeaderState, response: ApiVersionsResponse | None) -> None:
         if self._pending is not pending or self._quorum.state is not state:
             return
         key = pending.key
@@ -195,7 +195,7 @@ class VoterChanges:
 
     def handle_remove(self, request: RemoveRaftVoterRequest, respond: Respond) -> None:
         """Handle RemoveRaftVoter."""
-        if self._leading(request, respond) is None:
+        if self._leader_state_or_reject(request, respond) is None:
             return
         key = VoterKey.of(request.voter_id, request.voter_directory_id)
         if key.id < 0 or key.directory_id is None:
@@ -265,14 +265,14 @@ class VoterChanges:
         name, present = KRAFT_VERSION_FEATURE, self._history.kraft_version
         if present == level:
             return
-        invalid = f"Invalid upgrade of {name} from version {_shown(present)} to {_shown(level)}"
+        invalid = f"Invalid upgrade of {name} from version {_format_kraft_version(present)} to {_format_kraft_version(level)}"
         if present > level:
             raise ApiError(Errors.INVALID_UPDATE_VERSION, f"{invalid} because the new version is a downgrade")
         voters = self._static_voters
         if voters is None:
             raise ApiError(Errors.INVALID_UPDATE_VERSION, invalid)
         if any(not voter.supports(level) or voter.key.directory_id is None for voter in voters):
-            message = f"Invalid upgrade of {name} to {_shown(level)} because not all of the voters support it"
+            message = f"Invalid upgrade of {name} to {_format_kraft_version(level)} because not all of the voters support it"
             raise ApiError(Errors.INVALID_UPDATE_VERSION, message)
         if validate_only:
             return
@@ -284,7 +284,7 @@ class VoterChanges:
 
     # --- helpers ------------------------------------------------------------------------------
 
-    def _leading(self, request: AddRaftVoterRequest | RemoveRaftVoterRequest, respond: Respond) -> LeaderState | None:
+    def _leader_state_or_reject(self, request: AddRaftVoterRequest | RemoveRaftVoterRequest, respond: Respond) -> LeaderState | None:
         """Return the :class:`LeaderState` if this node can handle the request as leader. Otherwise send an error response and
         return None.
         """
@@ -328,9 +328,11 @@ class VoterChanges:
         state = self._quorum.state
         return isinstance(state, LeaderState) and self._quorum.high_watermark > state.epoch_start_offset
 
-    def _begin(self, what: str, key: VoterKey, respond: Respond, endpoints: Mapping[str, Address], *, ack_when_committed: bool) -> _Pending:
+    def _begin(
+        self, what: str, key: VoterKey, respond: Respond, endpoints: Mapping[str, Address], *, ack_when_committed: bool
+    ) -> _PendingChange:
         timer = self._clock.call_later(self._config.request_timeout_ms, lambda: self._expire(pending))
-        pending = _Pending(key, respond, timer, endpoints, ack_when_committed)
+        pending = _PendingChange(key, respond, timer, endpoints, ack_when_committed)
         self._pending = pending
         address = endpoints.get(self._config.listener_name)
         if address is not None:
@@ -338,7 +340,7 @@ class VoterChanges:
         log.info("Node %d received a request to %s voter %s", self._local.key.id, what, key)
         return pending
 
-    def _expire(self, pending: _Pending) -> None:
+    def _expire(self, pending: _PendingChange) -> None:
         if self._pending is pending:
             self._finish(Errors.REQUEST_TIMED_OUT, None)
 
@@ -359,7 +361,7 @@ class VoterChanges:
         return messages.update_response(error, state.leader_id, state.epoch, address)
 
 
-def _shown(kraft_version: int) -> str:
+def _format_kraft_version(kraft_version: int) -> str:
     """Format a kraft.version level as Kafka's error messages do."""
     return f"KRAFT_VERSION_{kraft_version}"
 

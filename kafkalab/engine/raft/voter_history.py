@@ -161,7 +161,7 @@ class VoterHistory:
         self._voters.clear()
         self._versions.clear()
         for kind, value in controls:
-            self._take(kind, value, end_offset - 1)
+            self._apply_control_record(kind, value, end_offset - 1)
         self.next_offset = end_offset
 
     def catch_up(self, log: ReadableMetadataLog) -> None:
@@ -216,14 +216,14 @@ class VoterHistory:
                     for record in records_of(data, pos, header):
                         kind = decode_key(record.key)
                         if kind is not None:
-                            found = self._take(kind, record.value, record.offset) or found
+                            found = self._apply_control_record(kind, record.value, record.offset) or found
                 except ApiError as error:
                     # This error is fatal, because a member that cannot determine the voter set must not participate in the quorum.
                     raise AssertionError(f"the metadata log cannot be decoded at offset {header.base_offset}: {error.message}") from error
             self.next_offset = header.next_offset
         return found
 
-    def _take(self, kind: ControlType, value: bytes | None, offset: int) -> bool:
+    def _apply_control_record(self, kind: ControlType, value: bytes | None, offset: int) -> bool:
         try:
             if kind is ControlType.KRAFT_VERSION:
                 self._versions.add(offset, self._known_version(decode_kraft_version(value), offset))

@@ -51,7 +51,7 @@ _NOT_HIGHER: Final = {delta: bytes(byte for byte in range(128) if (byte >> 1) ^ 
 """For each timestamp delta that fits in one byte, the byte values that encode that delta or a smaller one."""
 _CONTINUED: Final = bytes(range(0x80, 0x100))
 """The byte values that have the varint continuation bit set."""
-_CONTINUED_UPWARDS: Final = bytes(range(0x80, 0x100, 2))
+_CONTINUED_NON_NEGATIVE: Final = bytes(range(0x80, 0x100, 2))
 """The possible first bytes of a non-negative multi-byte varint."""
 _IS_UPWARDS: Final = bytes(1 - (byte & 1) for byte in range(256))
 
@@ -154,13 +154,13 @@ def check_record_bounds(payload: Buffer, header: BatchHeader, at: int = 0) -> in
     :raises ApiError: INVALID_RECORD if the records do not match the header.
     """
     data = payload if isinstance(payload, bytes) else bytes(payload)
-    at, left, largest = _follow_lengths(data, at, header.record_count, _DELTA_MIN)
+    at, left, largest = _skip_records(data, at, header.record_count, _DELTA_MIN)
     if left or at != len(data):
         raise malformed("the records do not match the batch length")
     return max(NO_TIMESTAMP, header.base_timestamp + largest)
 
 
-def _follow_lengths(data: bytes, at: int, left: int, largest: int) -> tuple[int, int, int]:
+def _skip_records(data: bytes, at: int, left: int, largest: int) -> tuple[int, int, int]:
     """Skip up to ``left`` complete records, starting at ``at``.
 
     Return the new position, the number of remaining records and the largest timestamp delta. Runs of equal-sized records are common and are
@@ -235,7 +235,7 @@ def _largest_long_delta(data: bytes, column: bytes, first: int, step: int, count
             return None  # the varints differ in length, or are so long that they need individual validation
         start = first + len(columns)
         columns.append(data[start : start + step * count : step])
-    if column.translate(None, _CONTINUED_UPWARDS):
+    if column.translate(None, _CONTINUED_NON_NEGATIVE):
         is_upwards = column.translate(_IS_UPWARDS)
         columns = [bytes(itertools.compress(digits, is_upwards)) for digits in columns]
         if not columns[0]:
@@ -312,7 +312,7 @@ def check_pieces(
     is_refused = False
     while left:
         start = reader.at
-        end, still_left, largest = _follow_lengths(reader.data, start, left, largest)
+        end, still_left, largest = _skip_records(reader.data, start, left, largest)
         if still_left < left:
             if in_full:
                 part = header._replace(record_count=count - still_left)

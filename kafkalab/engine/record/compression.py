@@ -137,10 +137,10 @@ def decompress(codec: int, data: bytes | memoryview, *, bytes_max: int | None = 
             return _decompress_lz4(data, budget)
         if codec == Codec.ZSTD:
             return _decompress_into(cramjam.zstd.decompress_into, data, budget)
-    except _OverBudget:
+    except _SizeLimitExceeded:
         raise LargeRecords(codec, budget) from None
-    except (cramjam.DecompressionError, zlib.error, _BrokenBlock) as error:
-        raise _undecompressable(codec, error) from error
+    except (cramjam.DecompressionError, zlib.error, _CorruptBlock) as error:
+        raise _decompression_error(codec, error) from error
     raise _unknown(codec)
 
 
@@ -159,10 +159,10 @@ def decompressed_pieces(codec: int, data: bytes | memoryview) -> Iterator[bytes]
                 raise LargeRecords(codec, STREAMED_BYTES_MAX)
             if piece:
                 yield piece
-    except _OverBudget:
+    except _SizeLimitExceeded:
         raise LargeRecords(codec, DECOMPRESSED_BYTES_MAX) from None
-    except (cramjam.DecompressionError, zlib.error, EOFError, _BrokenBlock) as error:
-        raise _undecompressable(codec, error) from error
+    except (cramjam.DecompressionError, zlib.error, EOFError, _CorruptBlock) as error:
+        raise _decompression_error(codec, error) from error
 
 
 def _pieces(codec: int, data: bytes | memoryview) -> Iterator[bytes]:
@@ -179,7 +179,7 @@ def _pieces(codec: int, data: bytes | memoryview) -> Iterator[bytes]:
     raise _unknown(codec)
 
 
-def _undecompressable(codec: int, error: Exception) -> ApiError:
+def _decompression_error(codec: int, error: Exception) -> ApiError:
     return ApiError(Errors.INVALID_RECORD, f"The {Codec(codec).name.lower()} records cannot be decompressed: {error}")
 
 
@@ -187,11 +187,11 @@ def _unknown(codec: int) -> ApiError:
     return ApiError(Errors.INVALID_RECORD, f"Unknown compression type id: {codec}")
 
 
-class _BrokenBlock(Exception):
+class _CorruptBlock(Exception):
     """Raised when this module's own frame parser, rather than a library, finds corrupt data."""
 
 
-class _OverBudget(Exception):
+class _SizeLimitExceeded(Exception):
     """The result exceeds the size limit."""
 
 
@@ -207,7 +207,7 @@ def _decompress_into(decompress_into: Callable[[Any, bytearray], int], data: byt
             if _TOO_SMALL not in str(error):
                 raise
             if guess >= budget:
-                raise _OverBudget from None
+                raise _SizeLimitExceeded from None
             guess *= _GROWTH
         else:
             return bytes(memoryview(output)[:size])
@@ -221,9 +221,9 @@ def _decompress_gzip(data: bytes | memoryview, budget: int) -> bytes:
         part = stream.decompress(rest, budget + 1)
         budget -= len(part)
         if budget < 0:
-            raise _OverBudget
+            raise _SizeLimitExceeded
         if not stream.eof:
-            raise _BrokenBlock("the stream is truncated")
+            raise _CorruptBlock("the stream is truncated")
         parts.append(part)
         rest = stream.unused_data
         if not rest:
@@ -237,7 +237,7 @@ def _gzip_pieces(rest: bytes) -> Iterator[bytes]:
             piece = stream.decompress(rest, PIECE_BYTES)
             rest = stream.unconsumed_tail
             if not piece and not rest and not stream.eof:
-                raise _BrokenBlock("the stream is truncated")
+                raise _CorruptBlock("the stream is truncated")
             yield piece
         rest = stream.unused_data
 
@@ -254,7 +254,7 @@ def _decompress_snappy(data: memoryview, budget: int) -> bytes:
     for part in _snappy_pieces(data, budget):
         budget -= len(part)
         if budget < 0:
-            raise _OverBudget
+            raise _SizeLimitExceeded
         parts.append(part)
     return parts[0] if len(parts) == 1 else b"".join(parts)
 
@@ -265,13 +265,13 @@ def _snappy_pieces(data: memoryview, block_bytes_max: int) -> Iterator[bytes]:
         yield _snappy_block(data, block_bytes_max)
         return
     if len(data) < len(_XERIAL_HEADER):
-        raise _BrokenBlock("the header is incomplete")
+        raise _CorruptBlock("the header is incomplete")
     pos, end = len(_XERIAL_HEADER), len(data)
     while pos < end:
         size = int.from_bytes(data[pos : pos + 4], "big")
         pos += 4
         if size > end - pos or pos > end:
-            raise _BrokenBlock("a block is longer than the remaining data")
+            raise _CorruptBlock("a block is longer than the remaining data")
         yield _snappy_block(data[pos : pos + size], block_bytes_max)
         pos += size
 
@@ -279,7 +279,7 @@ def _snappy_pieces(data: memoryview, block_bytes_max: int) -> Iterator[bytes]:
 def _snappy_block(block: memoryview, budget: int) -> bytes:
     size = cramjam.snappy.decompress_raw_len(block)
     if size > budget:
-        raise _OverBudget
+        raise _SizeLimitExceeded
     return bytes(cramjam.snappy.decompress_raw(block))
 
 
@@ -312,14 +312,14 @@ def _check_lz4_flags(data: bytes | memoryview) -> None:
     if len(data) > _LZ4_FLAGS_AT and not data[_LZ4_FLAGS_AT] & _LZ4_INDEPENDENT_BIT:
         # Java consumers must be able to read every batch that the broker accepts, and their LZ4 reader requires
         # independent blocks.
-        raise _BrokenBlock("dependent blocks are not supported")
+        raise _CorruptBlock("dependent blocks are not supported")
 
 
 def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
     """Yield the decompressed blocks of an LZ4 frame. LZ4 checksums are ignored, because the batch has its own checksum."""
     _check_lz4_flags(data)
     if len(data) < len(_LZ4_FRAME_HEADER):
-        raise _BrokenBlock("the header is incomplete")
+        raise _CorruptBlock("the header is incomplete")
     flags = data[_LZ4_FLAGS_AT]
     # Codes 4 to 7 correspond to block sizes of 64 KiB, 256 KiB, 1 MiB and 4 MiB.
     output = bytearray(1 << (8 + 2 * (data[_LZ4_FLAGS_AT + 1] >> 4 & 0x07)))
@@ -330,7 +330,7 @@ def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
         size = mark & ~_LZ4_STORED_BIT
         pos += 4
         if pos + size + checksum_bytes > len(data):
-            raise _BrokenBlock("a block is longer than the remaining data")
+            raise _CorruptBlock("a block is longer than the remaining data")
         if not mark:
             break
         block = data[pos : pos + size]
@@ -340,7 +340,7 @@ def _lz4_pieces(data: memoryview) -> Iterator[bytes]:
             yield bytes(memoryview(output)[: cramjam.lz4.decompress_block_into(block, output)])
         pos += size + checksum_bytes
     if pos + (_LZ4_CHECKSUM_BYTES if flags & _LZ4_CONTENT_CHECKSUM_BIT else 0) != len(data):
-        raise _BrokenBlock("unexpected bytes after the frame")
+        raise _CorruptBlock("unexpected bytes after the frame")
 
 
 def _streaming_zstd() -> Any:
@@ -364,9 +364,9 @@ def _zstd_pieces(rest: bytes) -> Iterator[bytes]:
             while not frame.eof:
                 yield piece
                 if frame.needs_input:
-                    raise _BrokenBlock("the stream is truncated")
+                    raise _CorruptBlock("the stream is truncated")
                 piece = frame.decompress(b"", PIECE_BYTES)
         except zstd.ZstdError as error:
-            raise _BrokenBlock(str(error)) from error
+            raise _CorruptBlock(str(error)) from error
         yield piece
         rest = frame.unused_data

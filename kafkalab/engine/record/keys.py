@@ -160,13 +160,13 @@ def _find_run(data: bytes, start: int, data_end: int, limit: int) -> Stretch | N
     if key_size < 0:
         keys = [None] * count
     else:
-        cut = _cutter(key_at - start, key_size, step)
+        cut = _column_struct(key_at - start, key_size, step)
         keys = list(chain.from_iterable(cut.iter_unpack(memoryview(data)[start:stop])))
     return Stretch(keys, deltas, range(start, stop, step), stop, value_size >= 0)
 
 
 @lru_cache(maxsize=1024)
-def _cutter(before: int, size: int, step: int) -> Struct:
+def _column_struct(before: int, size: int, step: int) -> Struct:
     return Struct(f"{before}x{size}s{step - before - size}x")
 
 

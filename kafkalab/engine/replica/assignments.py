@@ -114,9 +114,9 @@ class DirectoryAssignments:
                 for directory, topics in tree.items()
             ],
         }
-        self._channel.send(ApiKey.ASSIGN_REPLICAS_TO_DIRS, body, self._answered, timeout_ms=REQUEST_TIMEOUT_MS)
+        self._channel.send(ApiKey.ASSIGN_REPLICAS_TO_DIRS, body, self._on_response, timeout_ms=REQUEST_TIMEOUT_MS)
 
-    def _answered(self, response: AssignReplicasToDirsResponse | None) -> None:
+    def _on_response(self, response: AssignReplicasToDirsResponse | None) -> None:
         if self._is_closed:
             return
         batch, self._in_flight = self._in_flight, {}

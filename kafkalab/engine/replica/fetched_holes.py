@@ -70,11 +70,11 @@ class HoleFinder:
             if header.is_control:
                 aborting.discard(header.producer_id)
             elif header.record_count and not (header.is_transactional and header.producer_id in aborting):
-                yield from self._of_batch(segment, at, header)
+                yield from self._batch_ranges(segment, at, header)
             if self._steps_left < 0:
                 return
 
-    def _of_batch(self, segment: Segment, position: int, header: BatchHeader) -> Iterator[tuple[int, int]]:
+    def _batch_ranges(self, segment: Segment, position: int, header: BatchHeader) -> Iterator[tuple[int, int]]:
         if header.record_count > header.last_offset_delta:
             yield header.base_offset, header.next_offset
             return

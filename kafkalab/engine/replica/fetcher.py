@@ -81,7 +81,7 @@ class FetcherConfig:
     socket_timeout_ms: int
 
 
-class _Copy:
+class _PartitionFetchState:
     """The fetch state of one partition."""
 
     __slots__ = ("failures", "fetch_offset", "is_delayed", "is_in_sync", "is_requested", "leader_epoch", "partition", "timer")
@@ -123,7 +123,7 @@ class ReplicaFetcher:
         self._host = host
         self._config = config
         self._quota = quota
-        self._copies: dict[PartitionId, _Copy] = {}
+        self._copies: dict[PartitionId, _PartitionFetchState] = {}
         self._session = FetchSessionHandler()
         self._generation = 0
         """Incremented when in-flight requests are abandoned, so that their responses are ignored."""
@@ -144,7 +144,7 @@ class ReplicaFetcher:
         old = self._copies.get(key)
         if old is not None and old.timer is not None:
             old.timer.cancel()
-        self._copies[key] = _Copy(partition)
+        self._copies[key] = _PartitionFetchState(partition)
         self._session.add(key)
         # The new metadata names the remote broker as a leader, so it is probably reachable again. Cancel the retry backoff.
         self._retry.cancel()
@@ -238,7 +238,7 @@ class ReplicaFetcher:
             self.leader_id,
             ApiKey.FETCH,
             body,
-            lambda response: self._answered(response, generation),
+            lambda response: self._on_response(response, generation),
             timeout_ms=config.max_wait_ms + config.socket_timeout_ms,
         )
 
@@ -259,7 +259,7 @@ class ReplicaFetcher:
 
     # --- responses -------------------------------------------------------------------------------
 
-    def _answered(self, response: FetchResponse | None, generation: int) -> None:
+    def _on_response(self, response: FetchResponse | None, generation: int) -> None:
         if generation != self._generation:
             return
         self._is_in_flight = False
@@ -304,12 +304,12 @@ class ReplicaFetcher:
         delay_ms = min(RETRY_MIN_MS * 2 ** min(self._failures, 10), self._config.backoff_ms)
         self._retry.set(delay_ms, self._send)
 
-    def _process(self, key: PartitionId, copy: _Copy, data: FetchResponse.Partition) -> None:
+    def _process(self, key: PartitionId, copy: _PartitionFetchState, data: FetchResponse.Partition) -> None:
         partition = copy.partition
         error = data.error_code
         if not error:
             try:
-                self._follow(key, copy, data)
+                self._apply_response(key, copy, data)
             except (_InvalidResponse, UnexpectedOffset) as e:
                 self._fail(key, copy, e)
             except ApiError as e:
@@ -321,7 +321,7 @@ class ReplicaFetcher:
                 self._host.storage_failed(partition, e)
                 self._delay(key, copy)
         elif error == Errors.OFFSET_OUT_OF_RANGE:
-            self._find_range(key, copy)
+            self._handle_out_of_range(key, copy)
         elif error == Errors.FENCED_LEADER_EPOCH:
             # The leader has a newer epoch. Fetching of this partition resumes when this broker receives the new metadata.
             self._exclude(key, copy)
@@ -330,7 +330,7 @@ class ReplicaFetcher:
             # metadata.
             self._delay(key, copy)
 
-    def _follow(self, key: PartitionId, copy: _Copy, data: FetchResponse.Partition) -> None:
+    def _apply_response(self, key: PartitionId, copy: _PartitionFetchState, data: FetchResponse.Partition) -> None:
         """Truncate or append to the log according to the response.
 
         :raises ApiError: if the records are rejected or the log cannot be written.
@@ -375,7 +375,7 @@ class ReplicaFetcher:
         else:
             self._session.changed[key] = None
 
-    def _follow_log_start(self, key: PartitionId, copy: _Copy, leader_log_start_offset: int) -> None:
+    def _follow_log_start(self, key: PartitionId, copy: _PartitionFetchState, leader_log_start_offset: int) -> None:
         """Advance the log start offset to match the leader's. The next fetch reports the new offset back to the leader."""
         try:
             if follow_log_start_offset(copy.partition, leader_log_start_offset):
@@ -384,7 +384,7 @@ class ReplicaFetcher:
             self._host.storage_failed(copy.partition, e)
             self._delay(key, copy)
 
-    def _truncate(self, copy: _Copy, leader_epoch: int, leader_end_offset: int) -> bool:
+    def _truncate(self, copy: _PartitionFetchState, leader_epoch: int, leader_end_offset: int) -> bool:
         """Truncate the log to the point where it diverges from the leader's log. If the local log does not contain ``leader_epoch``,
         truncate to the end of the preceding epoch instead.
 
@@ -429,7 +429,7 @@ class ReplicaFetcher:
         copy.fetch_offset = replica_log.log_end_offset
         return True
 
-    def _fail(self, key: PartitionId, copy: _Copy, error: Exception) -> None:
+    def _fail(self, key: PartitionId, copy: _PartitionFetchState, error: Exception) -> None:
         """Stop fetching a partition until its leader epoch changes."""
         log.warning(
             "broker %d: stopped replicating %s until the next leader epoch, because broker %d sent an invalid response: %s",
@@ -440,33 +440,33 @@ class ReplicaFetcher:
         )
         self._exclude(key, copy)
 
-    def _delay(self, key: PartitionId, copy: _Copy) -> None:
+    def _delay(self, key: PartitionId, copy: _PartitionFetchState) -> None:
         """Retry a partition after a delay."""
         self._exclude(key, copy)
         copy.failures += 1
         self._include_later(key, copy, min(RETRY_MIN_MS * 2 ** min(copy.failures - 1, 10), self._config.backoff_ms))
 
-    def _include_later(self, key: PartitionId, copy: _Copy, delay_ms: float) -> None:
+    def _include_later(self, key: PartitionId, copy: _PartitionFetchState, delay_ms: float) -> None:
         def again() -> None:
             copy.timer = None
             self._include(key, copy)
 
         copy.timer = self._clock.call_later(delay_ms, again)
 
-    def _include(self, key: PartitionId, copy: _Copy) -> None:
+    def _include(self, key: PartitionId, copy: _PartitionFetchState) -> None:
         copy.is_delayed = False
         if self._copies.get(key) is copy:
             self._session.changed[key] = None
             self._send()
 
-    def _exclude(self, key: PartitionId, copy: _Copy) -> None:
+    def _exclude(self, key: PartitionId, copy: _PartitionFetchState) -> None:
         copy.is_delayed = True
         copy.is_requested = False
         self._session.remove(key)
 
     # --- offsets out of the leader's range ---------------------------------------------------------
 
-    def _find_range(self, key: PartitionId, copy: _Copy) -> None:
+    def _handle_out_of_range(self, key: PartitionId, copy: _PartitionFetchState) -> None:
         """Handle an out-of-range fetch offset. Query the leader's log start and end offsets, then truncate or reset the local log."""
         self._exclude(key, copy)
 
@@ -519,17 +519,17 @@ class ReplicaFetcher:
 
         self._request_offset(key, copy, LATEST_TIMESTAMP, end_known)
 
-    def _truncation_failed(self, key: PartitionId, copy: _Copy, error: ApiError) -> None:
+    def _truncation_failed(self, key: PartitionId, copy: _PartitionFetchState, error: ApiError) -> None:
         log.warning("broker %d: could not truncate the log for %s: %s", self._node_id, copy.partition.topic_partition, error)
         self._delay(key, copy)
 
-    def _resume(self, key: PartitionId, copy: _Copy) -> None:
+    def _resume(self, key: PartitionId, copy: _PartitionFetchState) -> None:
         copy.is_delayed = False
         copy.fetch_offset = copy.partition.log.log_end_offset
         self._session.changed[key] = None
         self._send()
 
-    def _request_offset(self, key: PartitionId, copy: _Copy, timestamp: int, then: Callable[[int | None], None]) -> None:
+    def _request_offset(self, key: PartitionId, copy: _PartitionFetchState, timestamp: int, then: Callable[[int | None], None]) -> None:
         partition = copy.partition
         topic, index = partition.topic_partition
         body: ListOffsetsRequest.Body = {

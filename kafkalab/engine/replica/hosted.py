@@ -173,7 +173,7 @@ class HostedReplicas:
         led: list[HostedPartition] = []
         if not self.is_applied:
             self.is_applied = True
-            self._set_strays_aside(delta.unreadable_topics)
+            self._mark_strays(delta.unreadable_topics)
             delta = image.as_delta()
         for topic in delta.deleted_topics.values():
             self._quotas.forget(topic.name)
@@ -196,10 +196,10 @@ class HostedReplicas:
                 self._remove_replica(topic_id, (changed_topic.name, index), resigned)
         for broker_id, before in delta.changed_brokers.items():
             self._broker_changed(broker_id, None if before is None else before.broker_epoch, now_ms)
-        self._open_some(led)
-        self._tell_listeners(led, resigned)
+        self._open_next_batch(led)
+        self._notify_listeners(led, resigned)
 
-    def _open_some(self, led: list[HostedPartition]) -> None:
+    def _open_next_batch(self, led: list[HostedPartition]) -> None:
         for topic_id, index in list(islice(self._unopened, OPENED_PER_TURN_MAX)):
             del self._unopened[topic_id, index]
             topic = self.image.topics_by_id.get(topic_id)
@@ -207,16 +207,16 @@ class HostedReplicas:
             if topic is not None and registration is not None and self.node_id in registration.replicas:
                 self._place_replica(topic, index, registration, self._clock.now_ms(), led, [])
         if self._unopened and not self._next_turn.is_set:
-            self._next_turn.set(0.0, self._take_turn)
+            self._next_turn.set(0.0, self._continue_opening)
 
-    def _take_turn(self) -> None:
+    def _continue_opening(self) -> None:
         led: list[HostedPartition] = []
-        self._open_some(led)
-        self._tell_listeners(led, ())
+        self._open_next_batch(led)
+        self._notify_listeners(led, ())
         if not self._unopened and self.on_opened is not None:
             self.on_opened()
 
-    def _tell_listeners(self, led: Collection[HostedPartition], resigned: Collection[TopicPartition]) -> None:
+    def _notify_listeners(self, led: Collection[HostedPartition], resigned: Collection[TopicPartition]) -> None:
         self._on_became_leader(led)
         for tp in resigned:
             for listener in self._listeners:
@@ -225,7 +225,7 @@ class HostedReplicas:
             for listener in self._listeners:
                 listener.on_leader(partition.topic_partition, partition.leader_epoch)
 
-    def _set_strays_aside(self, spared: Collection[str]) -> None:
+    def _mark_strays(self, spared: Collection[str]) -> None:
         """Add the stray suffix to the directories of logs that are not assigned to this broker.
 
         Such a log may have been deleted or reassigned while this broker was down, or it may belong to another cluster. As in Kafka, its
@@ -238,9 +238,9 @@ class HostedReplicas:
             # The topic id is written before a log's first record, so a missing id is acceptable only if the log is empty.
             is_same = topic is not None and (stray.topic_id == topic.topic_id or (stray.topic_id is None and not stray.size_bytes))
             if (registration is None or not is_same or self.node_id not in registration.replicas) and tp.topic not in spared:
-                self._set_aside(tp)
+                self._mark_stray(tp)
 
-    def _set_aside(self, tp: TopicPartition) -> None:
+    def _mark_stray(self, tp: TopicPartition) -> None:
         if self._log_manager.get(tp) is None:
             return
         try:
@@ -317,7 +317,7 @@ class HostedReplicas:
         if replica_log is not None and replica_log.topic_id not in (None, topic.topic_id):
             # The topic was deleted and recreated while this broker was down. Keep the old log as a stray, because the broker has not seen
             # the metadata record for the deletion.
-            self._set_aside(tp)
+            self._mark_stray(tp)
             replica_log = None
         if replica_log is None:
             directory_id = registration.directory_of(self.node_id)
@@ -331,7 +331,7 @@ class HostedReplicas:
         return HostedPartition(tp, topic.topic_id, self.node_id, replica_log, self._host, high_watermark=self._high_watermarks.take(tp))
 
     def _remove_replica(self, topic_id: uuid.UUID, key: PartitionKey, resigned: list[TopicPartition], *, is_stray: bool = False) -> None:
-        dispose = self._set_aside if is_stray else self._delete_log
+        dispose = self._mark_stray if is_stray else self._delete_log
         was_offline = self._offline.pop(key, None) == topic_id
         was_unopened = (topic_id, key[1]) in self._unopened
         self._unopened.pop((topic_id, key[1]), None)
@@ -429,7 +429,7 @@ class HostedReplicas:
                 resigned.append(tp)
             self._report_lost(partition, directory)
             self._take_offline(partition)
-        self._tell_listeners((), resigned)
+        self._notify_listeners((), resigned)
 
     def _take_offline(self, partition: HostedPartition) -> None:
         self._offline[partition.topic_partition] = partition.topic_id
@@ -447,7 +447,7 @@ class HostedReplicas:
         self._high_watermarks.keep(partition)
         self._take_offline(partition)
         self._report_unusable(partition.topic_id, tp)
-        self._tell_listeners((), resigned)
+        self._notify_listeners((), resigned)
 
     def copy_failed(self, tp: TopicPartition) -> None:
         """Cancel a replica's move to another log directory, because the future replica has failed. A client can request the move again."""
@@ -482,7 +482,7 @@ class HostedReplicas:
         del self._offline[key]
         led: list[HostedPartition] = []
         self._place_replica(topic, key[1], registration, self._clock.now_ms(), led, [])
-        self._tell_listeners(led, ())
+        self._notify_listeners(led, ())
 
     def _report_lost(self, partition: HostedPartition, directory: Path) -> None:
         """Tell the controller that a replica's log directory has failed, so that the controller can elect another leader."""

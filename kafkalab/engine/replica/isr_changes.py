@@ -95,9 +95,9 @@ class IsrChanges:
             "broker_epoch": self._broker_epoch(),
             "topics": [{"topic_id": topic_id, "partitions": partitions} for topic_id, partitions in topics.items()],
         }
-        self._channel.send(ApiKey.ALTER_PARTITION, body, self._answered, timeout_ms=REQUEST_TIMEOUT_MS)
+        self._channel.send(ApiKey.ALTER_PARTITION, body, self._on_response, timeout_ms=REQUEST_TIMEOUT_MS)
 
-    def _answered(self, response: AlterPartitionResponse | None) -> None:
+    def _on_response(self, response: AlterPartitionResponse | None) -> None:
         if self._is_closed:
             return
         batch, self._in_flight = self._in_flight, {}

@@ -145,8 +145,8 @@ class ReplicaManager:
     def start(self) -> None:
         """Load the high watermark checkpoint and start the timers. Called after the logs are loaded and before any metadata is applied."""
         self._high_watermarks.load()
-        self._every("checkpoint", self._checkpoint_interval_ms, self.checkpoint_high_watermarks)
-        self._every("isr", self.lag_time_max_ms / 2, self._shrink_isrs)
+        self._schedule_periodic("checkpoint", self._checkpoint_interval_ms, self.checkpoint_high_watermarks)
+        self._schedule_periodic("isr", self.lag_time_max_ms / 2, self._shrink_isrs)
 
     def shutdown(self) -> None:
         """Shut down gracefully: stop replication, checkpoint the high watermarks and complete all delayed requests."""
@@ -173,7 +173,7 @@ class ReplicaManager:
         self._moves.close()
         self._fetchers.close()
 
-    def _every(self, name: str, interval_ms: float, action: Callable[[], None]) -> None:
+    def _schedule_periodic(self, name: str, interval_ms: float, action: Callable[[], None]) -> None:
         def fire() -> None:
             self._timers[name] = self._clock.call_later(interval_ms, fire)
             action()

@@ -83,7 +83,7 @@ class LogDirMoves:
         if copy is None or partition in self._moves:
             return
         try:
-            _align(partition.log, copy)
+            _truncate_to_match(partition.log, copy)
         except (ApiError, OSError) as error:
             log.warning("cannot resume copying %s to %s: %s", partition.topic_partition, copy.directory, error)
             return
@@ -133,7 +133,7 @@ class LogDirMoves:
 
     def _step(self, partition: HostedPartition, move: _Move) -> None:
         move.timer = None
-        if self._log_manager.append_gate.hold((move.copy,), partial(self._go_on, partition, move)):
+        if self._log_manager.append_gate.hold((move.copy,), partial(self._continue_move, partition, move)):
             return
         try:
             if self._copy_slice(partition.log, move.copy):
@@ -148,7 +148,7 @@ class LogDirMoves:
             log.error("could not move replica %s to %s: %s", partition.topic_partition, move.copy.log_dir, error)
             self.cancel(partition)
 
-    def _go_on(self, partition: HostedPartition, move: _Move) -> None:
+    def _continue_move(self, partition: HostedPartition, move: _Move) -> None:
         if self._is_current(partition, move):
             self._arm(partition, move)
 
@@ -200,7 +200,7 @@ class LogDirMoves:
         self._on_moved(partition)
 
 
-def _align(replica: Log, copy: Log) -> None:
+def _truncate_to_match(replica: Log, copy: Log) -> None:
     """Truncate a future replica that was found at startup, keeping only the records that match the source replica."""
     while (epoch := copy.latest_epoch) >= 0:
         known, end_offset = replica.end_offset_for_epoch(epoch)

@@ -25,7 +25,7 @@ BATCHES_PER_SAMPLE_MAX: Final = 5_000
 reads.
 """
 _CHUNK_BYTES: Final = 4_096
-_OPENED_RECORDS_MAX: Final = 4_096
+_DECODED_RECORDS_MAX: Final = 4_096
 """Batches with more records than this are not decoded."""
 _RECORDS_PER_HEADER: Final = 4
 """Reading this many records costs about as much as reading one batch header."""
@@ -124,7 +124,7 @@ class RecordCounts:
                     if not header.is_control:
                         count.records += max(0, min(header.record_count, header.next_offset - start))
                     if header.record_count and header.next_offset > start:
-                        self._note_batch(count, segment, position, header)
+                        self._count_batch(count, segment, position, header)
                     count.position = position + header.size_bytes
                     self._batches_left -= 1
                     if self._batches_left <= 0:
@@ -134,7 +134,7 @@ class RecordCounts:
                 count.has_failed = True
         return count.position + HEADER_BYTES > segment.size
 
-    def _note_batch(self, count: _Count, segment: Segment, position: int, header: BatchHeader) -> None:
+    def _count_batch(self, count: _Count, segment: Segment, position: int, header: BatchHeader) -> None:
         has_holes = count.holes is not None and header.record_count <= header.last_offset_delta
         is_older = bool(header.attributes & DELETE_HORIZON_BIT) and not 0 <= count.delete_horizon_ms <= header.base_timestamp
         stretches = self._stretches(segment, position, header) if has_holes or is_older else []
@@ -151,7 +151,7 @@ class RecordCounts:
                 count.note_records(offset, offset + 1)
 
     def _stretches(self, segment: Segment, position: int, header: BatchHeader) -> list[Stretch]:
-        if header.record_count > _OPENED_RECORDS_MAX:
+        if header.record_count > _DECODED_RECORDS_MAX:
             return []
         data, first, end = records_data(segment.file.read(position, header.size_bytes), 0, header)
         self._batches_left -= header.record_count // _RECORDS_PER_HEADER + len(data) // _CHUNK_BYTES

@@ -37,9 +37,9 @@ class Reopening:
         if key not in self._timers:
             delay_ms = self._delays_ms.get(key, FIRST_DELAY_MS)
             self._delays_ms[key] = min(2 * delay_ms, DELAY_MAX_MS)
-            self._timers[key] = self._clock.call_later(delay_ms, partial(self._try, key))
+            self._timers[key] = self._clock.call_later(delay_ms, partial(self._attempt_reopen, key))
 
-    def _try(self, key: ReplicaKey) -> None:
+    def _attempt_reopen(self, key: ReplicaKey) -> None:
         del self._timers[key]
         self._reopen(key)
 

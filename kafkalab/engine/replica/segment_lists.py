@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.telemetry.hub import TelemetrySink
 
 
-class _Older(NamedTuple):
+class _OlderSegmentsInputs(NamedTuple):
     """The inputs from which an ``OlderSegmentsLevel`` was built."""
 
     segments: list[SegmentInfo]
@@ -44,7 +44,7 @@ class SegmentLists:
     def __init__(self, node_id: int, sink: TelemetrySink) -> None:
         self._node_id = node_id
         self._sink = sink
-        self._older: dict[TopicPartition, _Older] = {}
+        self._older: dict[TopicPartition, _OlderSegmentsInputs] = {}
 
     def tell(self, log: Log, empty: Mapping[int, int] | None) -> None:
         """Report a log's segments to telemetry.
@@ -54,7 +54,7 @@ class SegmentLists:
         segments, config = log.segments()[-SEGMENTS_REPORTED_MAX:], log.config
         older = self._report_older(log.topic_partition, segments, empty or {})
         level = SegmentsLevel(
-            segments=_facts(segments[older:], log.log_end_offset, empty or {}),
+            segments=_segment_details(segments[older:], log.log_end_offset, empty or {}),
             older=older,
             omitted=log.segment_count - len(segments),
             empty_offsets=-1 if empty is None else sum(empty.values()),
@@ -71,7 +71,7 @@ class SegmentLists:
 
     def forget(self, tp: TopicPartition) -> None:
         """Stop reporting a replica that is deleted or offline."""
-        self._forget_older(tp)
+        self._clear_older(tp)
         self._sink.level(SegmentsKey(self._node_id, *tp), None)
 
     def _report_older(self, tp: TopicPartition, segments: list[SegmentInfo], empty: Mapping[int, int]) -> int:
@@ -79,23 +79,23 @@ class SegmentLists:
         list covers.
         """
         if len(segments) <= SEGMENTS_SAMPLED_MAX:
-            self._forget_older(tp)
+            self._clear_older(tp)
             return 0
         if (told := self._older.get(tp)) is not None and told.empty == empty:
             count = bisect_left(segments, told.end_offset, key=attrgetter("base_offset"))
             is_continued = 0 < len(segments) - count <= SEGMENTS_SAMPLED_MAX and segments[count].base_offset == told.end_offset
             if is_continued and segments[:count] == told.segments[-count:]:
                 return count
-        self._older[tp] = _Older(segments[:-1], segments[-1].base_offset, empty)
-        self._sink.level(OlderSegmentsKey(self._node_id, *tp), OlderSegmentsLevel(segments=_facts(segments, -1, empty)[:-1]))
+        self._older[tp] = _OlderSegmentsInputs(segments[:-1], segments[-1].base_offset, empty)
+        self._sink.level(OlderSegmentsKey(self._node_id, *tp), OlderSegmentsLevel(segments=_segment_details(segments, -1, empty)[:-1]))
         return len(segments) - 1
 
-    def _forget_older(self, tp: TopicPartition) -> None:
+    def _clear_older(self, tp: TopicPartition) -> None:
         if self._older.pop(tp, None) is not None:
             self._sink.level(OlderSegmentsKey(self._node_id, *tp), None)
 
 
-def _facts(segments: list[SegmentInfo], log_end_offset: int, empty: Mapping[int, int]) -> tuple[SegmentFacts, ...]:
+def _segment_details(segments: list[SegmentInfo], log_end_offset: int, empty: Mapping[int, int]) -> tuple[SegmentFacts, ...]:
     """Build the telemetry details for each segment. The last segment in the list is treated as active."""
     ends = [*(segment.base_offset for segment in segments[1:]), log_end_offset]
     return tuple(

@@ -23,14 +23,14 @@ class UpkeepRefused(Exception):
     """Raised when a maintenance operation is unnecessary or not allowed. The message gives the reason."""
 
 
-class _ErrorVoice(Voice):
+class _ErrorFormatter(Voice):
     """Builds error messages that retain their format strings, so that the UI can translate the messages later."""
 
     def tr(self, text: str) -> str:
         return translatable(text)
 
 
-_SAY: Final = _ErrorVoice()
+_SAY: Final = _ErrorFormatter()
 
 
 class ReplicaUpkeep:
@@ -72,7 +72,7 @@ class ReplicaUpkeep:
         has_deleted = is_free and self._logs.delete_old(log, self._partition.high_watermark) > 0
         if (follows := cleaner.request(log)) or has_deleted:
             return follows
-        raise UpkeepRefused(self._why_not_compacted())
+        raise UpkeepRefused(self._not_compacted_reason())
 
     def cleaning(self) -> CleaningRequest:
         """Return the progress of the compaction requested by :meth:`clean`.
@@ -86,7 +86,7 @@ class ReplicaUpkeep:
         why = "" if facts is None else why_stopped(facts, _SAY)
         raise UpkeepRefused(why or translatable("The log changed during compaction. Try again."))
 
-    def _why_not_compacted(self) -> str:
+    def _not_compacted_reason(self) -> str:
         if (facts := self._logs.cleaner.facts(self._log)) is None:
             return translatable("The topic is not compacted (cleanup.policy), and no segments are eligible for deletion.")
         if why := why_stopped(facts, _SAY) or why_limited(facts, self._clock.wall_ms(), _SAY):

@@ -47,15 +47,15 @@ class Accounts:
     def find(self, mechanism: str, name: str, is_token: bool) -> Account:
         """See :data:`~kafkalab.engine.security.scram.FindAccount`."""
         if is_token:
-            return self._of_token(mechanism, name)
+            return self._token_account(mechanism, name)
         credential = self._image.scram_credentials.get((SCRAM_MECHANISMS[mechanism].number, name))
         if credential is None and name == self._own_login.get("username"):
             credential = self._derived(mechanism, name, self._own_login["password"])
         if credential is None:
-            raise self._unknown(mechanism, name)
+            raise self._unknown_user_error(mechanism, name)
         return Account(credential, Principal(USER, name))
 
-    def _unknown(self, mechanism: str, name: str) -> HandshakeError:
+    def _unknown_user_error(self, mechanism: str, name: str) -> HandshakeError:
         user = shown(name)
         for other, scram in SCRAM_MECHANISMS.items():
             if (scram.number, name) in self._image.scram_credentials:
@@ -68,7 +68,7 @@ class Accounts:
             detail = f"There is no {mechanism} user {user}. Correct the client's user name, or create the user with {command}."
         return HandshakeError(Reason.UNKNOWN_USER, detail, user=name)
 
-    def _of_token(self, mechanism: str, token_id: str) -> Account:
+    def _token_account(self, mechanism: str, token_id: str) -> Account:
         if not self._config.get_string(TOKEN_SECRET):
             raise HandshakeError(Reason.TOKEN_REFUSED, f"The client uses a delegation token, but {TOKEN_SECRET} is not set on the node.")
         token = self._image.delegation_tokens.get(token_id)

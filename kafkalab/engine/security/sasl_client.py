@@ -26,8 +26,8 @@ def sasl_client(mechanism: str, options: Mapping[str, str], *, nonce: str, now_m
         raise ConfigError("sasl.mechanism", mechanism, f"KafkaLab does not support the SASL mechanism {mechanism}", ", ".join(MECHANISMS))
     if mechanism == OAUTHBEARER:
         if token is not None:
-            return OAuthBearerClient(token, _below(options, "extension_"))
-        return OAuthBearerClient(unsecured_token(options, now_ms), _below(options, "unsecuredLoginExtension_"))
+            return OAuthBearerClient(token, _with_prefix_removed(options, "extension_"))
+        return OAuthBearerClient(unsecured_token(options, now_ms), _with_prefix_removed(options, "unsecuredLoginExtension_"))
     if missing := [name for name in ("username", "password") if not options.get(name)]:
         raise ConfigError(JAAS_CONFIG, None, f"{JAAS_CONFIG} is missing {' and '.join(missing)}, which {mechanism} authentication requires")
     if mechanism == PLAIN:
@@ -40,20 +40,23 @@ def unsecured_token(options: Mapping[str, str], now_ms: int) -> str:
 
     :raises ConfigError: if the options specify no user or contain an invalid number.
     """
-    claims: dict[str, object] = {**_below(options, "unsecuredLoginStringClaim_")}
+    claims: dict[str, object] = {**_with_prefix_removed(options, "unsecuredLoginStringClaim_")}
     subject = options.get("unsecuredLoginPrincipalClaimName", "sub")
     if not claims.get(subject):
         needed = f'sasl.oauthbearer.token.endpoint.url, or unsecuredLoginStringClaim_{subject}="NAME" in {JAAS_CONFIG}'
         raise ConfigError(JAAS_CONFIG, None, f"{OAUTHBEARER} authentication requires {needed}")
     # The first character of a list claim specifies the delimiter.
-    claims |= {name: text[1:].split(text[0]) if text[1:] else [] for name, text in _below(options, "unsecuredLoginListClaim_").items()}
+    claims |= {
+        name: text[1:].split(text[0]) if text[1:] else []
+        for name, text in _with_prefix_removed(options, "unsecuredLoginListClaim_").items()
+    }
     try:
-        claims |= {name: float(text) for name, text in _below(options, "unsecuredLoginNumberClaim_").items()}
+        claims |= {name: float(text) for name, text in _with_prefix_removed(options, "unsecuredLoginNumberClaim_").items()}
         claims |= {"iat": now_ms / 1000, "exp": now_ms / 1000 + int(options.get("unsecuredLoginLifetimeSeconds", "3600"))}
     except ValueError:
         raise ConfigError(JAAS_CONFIG, None, "unsecuredLoginLifetimeSeconds and unsecuredLoginNumberClaim_… must be numbers") from None
     return "".join(urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=") + "." for part in ({"alg": "none"}, claims))
 
 
-def _below(options: Mapping[str, str], prefix: str) -> dict[str, str]:
+def _with_prefix_removed(options: Mapping[str, str], prefix: str) -> dict[str, str]:
     return {name.removeprefix(prefix): value for name, value in options.items() if name.startswith(prefix)}

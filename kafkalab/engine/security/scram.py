@@ -71,7 +71,7 @@ class ScramClient:
 
     def step(self, challenge: bytes) -> bytes | None:
         if self._server_signature is None:
-            return self._prove(_parse(_SERVER_FIRST, challenge))
+            return self._client_final_message(_parse(_SERVER_FIRST, challenge))
         if not hmac.compare_digest(b64decode(_parse(_SERVER_FINAL, challenge)["signature"]), self._server_signature):
             raise HandshakeError(
                 Reason.SASL_FAILED,
@@ -79,7 +79,7 @@ class ScramClient:
             )
         return None
 
-    def _prove(self, offer: re.Match[str]) -> bytes:
+    def _client_final_message(self, offer: re.Match[str]) -> bytes:
         if not offer["nonce"].startswith(self._nonce):
             raise malformed("SCRAM")
         mechanism, iterations, salt = self._mechanism, int(offer["iterations"]), b64decode(offer["salt"])
@@ -107,10 +107,10 @@ class ScramServer:
 
     def step(self, message: bytes) -> SaslStep:
         if self._account is None:
-            return self._offer(_parse(_CLIENT_FIRST, message))
+            return self._server_first_message(_parse(_CLIENT_FIRST, message))
         return self._verify(self._account, _parse(_CLIENT_FINAL, message))
 
-    def _offer(self, first: re.Match[str]) -> SaslStep:
+    def _server_first_message(self, first: re.Match[str]) -> SaslStep:
         name = unescape_name(first["name"])
         self._account = self._find_account(self._mechanism, name, _TOKEN_EXTENSION in first["more"].lower().split(","))
         check_authorization_id(unescape_name(first["as"] or ""), name)

@@ -59,7 +59,7 @@ class Acceptor:
         for sock in self._sockets:
             sock.setblocking(False)
             sock.listen(backlog)
-            self._loop.add_reader(sock.fileno(), self._accept_some, sock)
+            self._loop.add_reader(sock.fileno(), self._accept_pending, sock)
 
     def close(self) -> None:
         """Close the listening sockets. Existing connections stay open."""
@@ -70,10 +70,10 @@ class Acceptor:
             self._loop.remove_reader(sock.fileno())
             sock.close()
 
-    def _accept_some(self, sock: socket.socket) -> None:
+    def _accept_pending(self, sock: socket.socket) -> None:
         for _ in range(ACCEPTS_PER_TURN_MAX):
             if not self._has_room():
-                self._wait()
+                self._pause_accepting()
                 return
             try:
                 accepted, _ = sock.accept()
@@ -84,23 +84,23 @@ class Acceptor:
             accepted.setblocking(False)
             task = self._loop.create_task(self._loop.connect_accepted_socket(self._make_protocol, accepted), name=f"{self._name}-arrival")
             self._arriving.add(task)
-            task.add_done_callback(self._arrived)
+            task.add_done_callback(self._on_setup_done)
 
-    def _arrived(self, task: asyncio.Task[object]) -> None:
+    def _on_setup_done(self, task: asyncio.Task[object]) -> None:
         self._arriving.discard(task)
         if not task.cancelled():
             # The client disconnected before the connection was set up. Retrieve the exception so that asyncio does not log it.
             task.exception()
 
-    def _wait(self) -> None:
+    def _pause_accepting(self) -> None:
         if not self._is_waiting:
             self._is_waiting = True
             log.info("%s: delaying new connections because the process is close to its open file limit", self._name)
         for sock in self._sockets:
             self._loop.remove_reader(sock.fileno())
-        self._timer = self._clock.call_later(RECHECK_MS, self._go_on)
+        self._timer = self._clock.call_later(RECHECK_MS, self._resume_accepting)
 
-    def _go_on(self) -> None:
+    def _resume_accepting(self) -> None:
         self._timer = None
         for sock in self._sockets:
-            self._loop.add_reader(sock.fileno(), self._accept_some, sock)
+            self._loop.add_reader(sock.fileno(), self._accept_pending, sock)

@@ -18,14 +18,14 @@ def bind_addresses(host: str) -> tuple[str, ...]:
     :raises OSError: if the host name has no address.
     """
     if is_wildcard(host):
-        return tuple(address for address in (ALL_IPV4, ALL_IPV6) if _is_ours(address)) or (host,)
+        return tuple(address for address in (ALL_IPV4, ALL_IPV6) if _is_local_address(address)) or (host,)
     with suppress(ValueError):
         ip_address(host)
         return (host,)
     found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE)
     # Remove duplicate addresses while keeping the resolver's order of preference.
     addresses = tuple(dict.fromkeys(str(address[0]) for *_, address in found))
-    return tuple(address for address in addresses if _is_ours(address)) or addresses
+    return tuple(address for address in addresses if _is_local_address(address)) or addresses
 
 
 def family_of(address: str) -> socket.AddressFamily:
@@ -33,7 +33,7 @@ def family_of(address: str) -> socket.AddressFamily:
     return socket.AF_INET6 if ":" in address else socket.AF_INET
 
 
-def _is_ours(address: str) -> bool:
+def _is_local_address(address: str) -> bool:
     try:
         with socket.socket(family_of(address), socket.SOCK_STREAM) as probe:
             probe.bind((address, 0))

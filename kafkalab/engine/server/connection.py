@@ -257,7 +257,7 @@ class ServerConnection(asyncio.Protocol):
         self._listener.connected(self)
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._note_end(self._transport or self._closing, exc, is_by_client=not self._is_over or self._is_silent)
+        self._record_close(self._transport or self._closing, exc, is_by_client=not self._is_over or self._is_silent)
         # Fully received requests are still handled, because a consumer may send a LeaveGroup request and disconnect without waiting.
         # However, if the client had stopped reading responses, its queued requests are dropped.
         if self._is_blocked:
@@ -285,14 +285,14 @@ class ServerConnection(asyncio.Protocol):
             self._discard(data)
             return
         if self._have or self._is_muted:
-            self._keep(data)
+            self._buffer_input(data)
             if self.identification is not None:
                 self._identify(self.identification)
             if self._have < self._need or self._is_muted:
-                self._regulate_reading()
+                self._apply_backpressure()
                 return
-            data = self._take_waiting()
-        self._begin_requests(data)
+            data = self._take_buffered_frame()
+        self._process_requests(data)
 
     def pause_writing(self) -> None:
         self._transport_is_full = True
@@ -322,7 +322,7 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             # The file sender has already discarded its unsent data. Record which side caused the failure.
             self.tap.closing(ClosingCause.CLIENT if isinstance(error, ConnectionError) else ClosingCause.BROKER)
-        self._note_end(None, error, is_by_client=False)
+        self._record_close(None, error, is_by_client=False)
         self.drop()
 
     # --- requests ------------------------------------------------------------------------------
@@ -383,8 +383,8 @@ class ServerConnection(asyncio.Protocol):
         self.finish_identification()
         if self._transport is not None:
             self._listener.active(self)
-        self._go_on()
-        self._regulate_reading()
+        self._resume_requests()
+        self._apply_backpressure()
 
     def finish_identification(self) -> None:
         """Set the client's identity from the information collected so far. Do nothing if the identity is already set."""
@@ -395,14 +395,14 @@ class ServerConnection(asyncio.Protocol):
 
     def silence(self) -> None:
         """Discard all incoming and outgoing data to simulate packet loss. The connection stays open."""
-        self._send_gathered()
+        self._flush_responses()
         self._is_silent = True
         if self._request is not None and self._request.rule is not None:
             self.silenced_by_rule = self._request.rule.rule_id
         if self._transport is not None:
             self._listener.active(self)
         self._forget_waiting()
-        self._regulate_reading()
+        self._apply_backpressure()
 
     def ruled(self) -> None:
         """Called when a fault rule's effect on the current request changes."""
@@ -413,11 +413,11 @@ class ServerConnection(asyncio.Protocol):
         """Call ``on_gone`` when the connection closes, or immediately if it is already closed. None removes the callback."""
         self._on_gone = on_gone
         if self._transport is not None:
-            self._regulate_reading()
+            self._apply_backpressure()
         elif on_gone is not None:
             on_gone()
 
-    def _keep(self, data: bytes) -> None:
+    def _buffer_input(self, data: bytes) -> None:
         """Buffer bytes that cannot be handled yet."""
         self._have += len(data)
         pieces = self._pieces
@@ -428,7 +428,7 @@ class ServerConnection(asyncio.Protocol):
         else:
             pieces.append(bytearray(data))
 
-    def _take_waiting(self) -> bytes:
+    def _take_buffered_frame(self) -> bytes:
         """Remove and return the next complete frame from the buffer. If the frame's length is unknown, return all buffered bytes."""
         pieces, self._pieces = self._pieces, []
         behind = self._have - self._need
@@ -438,7 +438,7 @@ class ServerConnection(asyncio.Protocol):
             # second time.
             last = pieces.pop()
             pieces.append(last[:-behind])
-            self._keep(bytes(last[-behind:]))
+            self._buffer_input(bytes(last[-behind:]))
         return b"".join(pieces)
 
     def _forget_waiting(self) -> None:
@@ -455,13 +455,13 @@ class ServerConnection(asyncio.Protocol):
         if self.tap is not None:
             self.tap.discard(data, ClosingCause.RULE if self._is_silent else ClosingCause.NONE)
 
-    def _begin_requests(self, data: bytes) -> None:
+    def _process_requests(self, data: bytes) -> None:
         """Handle fully received requests until one cannot be served immediately, then buffer the remaining data."""
         try:
             self._handle_frames(data)
         finally:
             if self._gathered is not None:
-                self._send_gathered()
+                self._flush_responses()
 
     def _handle_frames(self, data: bytes) -> None:
         at = 0
@@ -478,7 +478,7 @@ class ServerConnection(asyncio.Protocol):
                 break
             if need > GATHERED_REQUEST_BYTES_MAX or data[at + 4 : at + 6] != _PRODUCE_KEY:
                 if self._gathered is not None:
-                    self._send_gathered()
+                    self._flush_responses()
             elif self._gathered is None and at + need < end:
                 self._gathered = []
             frame, frame_at = (data, at + 4) if at + need == end else (data[at + 4 : at + need], 0)
@@ -500,11 +500,11 @@ class ServerConnection(asyncio.Protocol):
                 return
         self._need = need
         if at < end:
-            self._keep(data[at:])
+            self._buffer_input(data[at:])
             if not left:
                 self._resume_soon()
         if self._have or self._reading_paused:
-            self._regulate_reading()
+            self._apply_backpressure()
 
     def _run_tapped(self, tap: Tap, ctx: RequestContext) -> None:
         tap.begin(ctx, self._request_bytes)
@@ -512,7 +512,7 @@ class ServerConnection(asyncio.Protocol):
         if self._request is ctx:
             tap.waits()
 
-    def _send_gathered(self) -> None:
+    def _flush_responses(self) -> None:
         gathered, self._gathered = self._gathered, None
         if gathered and self._transport is not None and not self._transport.is_closing():
             self._write(self._transport, (b"".join(gathered),))
@@ -521,13 +521,13 @@ class ServerConnection(asyncio.Protocol):
         # Start the next request in a later loop iteration. The handler that just responded may not be reentrant, and a direct call would
         # deepen the stack with each queued request.
         if self._have:
-            self._listener.loop.call_soon(self._go_on)
+            self._listener.loop.call_soon(self._resume_requests)
 
-    def _go_on(self) -> None:
+    def _resume_requests(self) -> None:
         if self._have and not self._is_muted and not self._listener.has_ended:
-            self._begin_requests(self._take_waiting())
+            self._process_requests(self._take_buffered_frame())
 
-    def _regulate_reading(self) -> None:
+    def _apply_backpressure(self) -> None:
         """Pause reading while the buffer is full, unless an incomplete frame needs more data."""
         pause = self._have >= max(WAITING_BYTES_MAX if self._on_gone is None else WATCHED_BYTES_MAX, self._need)
         if self.identification is not None and self.identification.is_looking_up:
@@ -622,7 +622,7 @@ class ServerConnection(asyncio.Protocol):
             waiting += self._files.queued_bytes
         return self.info.stats.bytes_out - waiting - sum(map(len, self._gathered or ()))
 
-    def _note_end(self, transport: asyncio.Transport | None, error: Exception | None, *, is_by_client: bool) -> None:
+    def _record_close(self, transport: asyncio.Transport | None, error: Exception | None, *, is_by_client: bool) -> None:
         """Record that no more data will reach the client."""
         self.receipt.closed(self, transport, error)
         if self.tap is not None:
@@ -646,7 +646,7 @@ class ServerConnection(asyncio.Protocol):
         transport = self._transport or self._closing
         if self.tap is not None:
             self.tap.closing(cause)
-        self._note_end(transport, None, is_by_client=False)
+        self._record_close(transport, None, is_by_client=False)
         self._forget_waiting()
         self._transport = self._closing = None
         if self._files is not None:
@@ -666,7 +666,7 @@ class ServerConnection(asyncio.Protocol):
 
     def end(self) -> None:
         """Close the connection after flushing all buffered output."""
-        self._send_gathered()
+        self._flush_responses()
         if self.tap is not None:
             self.tap.closing(ClosingCause.BROKER)
             self.tap.abandoned()

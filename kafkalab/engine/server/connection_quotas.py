@@ -199,7 +199,7 @@ class ConnectionQuotas:
         if OVERRIDES in names:
             self._read_overrides()
         if any(name.endswith((MAX, RATE)) for name in names):
-            self._close_surplus()
+            self._close_excess()
             for gate in self._gates:
                 gate.let_in()
 
@@ -227,11 +227,11 @@ class ConnectionQuotas:
             else:
                 self._overrides.update({str(address[0]): limit for *_, address in found})
 
-    def _own_limit(self, gate: Gate, key: str) -> int:
+    def _listener_limit(self, gate: Gate, key: str) -> int:
         """Return a connection limit for a listener. Use the listener-specific config if it is set, and the node-wide config otherwise."""
         limit = self._config.of_listener(gate.listener_name, key)
         if limit is None:
-            return UNLIMITED if _is_of_quorum(gate) else self._config.get_int(key)
+            return UNLIMITED if _is_controller_listener(gate) else self._config.get_int(key)
         assert isinstance(limit, int), f"{key} is a number"
         return limit
 
@@ -239,18 +239,18 @@ class ConnectionQuotas:
 
     def _is_exempt(self, gate: Gate) -> bool:
         """Whether this listener is exempt from the node-wide limits."""
-        if _is_of_quorum(gate):
+        if _is_controller_listener(gate):
             return True
-        others = any(not _is_of_quorum(other) for other in self._gates if other is not gate)
+        others = any(not _is_controller_listener(other) for other in self._gates if other is not gate)
         return gate.listener_name == self._inter_broker_listener and others
 
     def _count(self) -> int:
-        return sum(len(gate.inside) for gate in self._gates if not _is_of_quorum(gate))
+        return sum(len(gate.inside) for gate in self._gates if not _is_controller_listener(gate))
 
     def delay_ms(self, gate: Gate, now_ms: float) -> float:
         """Record a new connection and return how long it must wait under the rate limits."""
         gate.rate.record(now_ms)
-        delay_ms = gate.rate.delay_ms(self._own_limit(gate, RATE), now_ms)
+        delay_ms = gate.rate.delay_ms(self._listener_limit(gate, RATE), now_ms)
         if self._is_exempt(gate):
             return delay_ms
         self._rate.record(now_ms)
@@ -261,7 +261,7 @@ class ConnectionQuotas:
         limit = self._config.get_int(MAX)
         if not self._is_exempt(gate) and self._count() >= limit:
             return f"{self._count()} connections are open ({MAX})"
-        if len(gate.inside) >= self._own_limit(gate, MAX):
+        if len(gate.inside) >= self._listener_limit(gate, MAX):
             is_own = self._config.of_listener(gate.listener_name, MAX) is not None
             key = f"listener.name.{gate.listener_name.lower()}.{MAX}" if is_own else MAX
             return f"{len(gate.inside)} connections are open on the listener ({key})"
@@ -270,9 +270,9 @@ class ConnectionQuotas:
     def allows(self, gate: Gate, connection: CountedConnection, now_ms: float) -> bool:
         """Whether the per-IP limits allow this connection. If not, the connection is closed, either immediately or after a delay."""
         host = connection.info.client_host
-        if _is_of_quorum(gate):
+        if _is_controller_listener(gate):
             return True
-        if delay_ms := self._delay_of_host_ms(host, now_ms):
+        if delay_ms := self._host_delay_ms(host, now_ms):
             gate.rate.record(now_ms, -1)
             if not self._is_exempt(gate):
                 self._rate.record(now_ms, -1)
@@ -293,7 +293,7 @@ class ConnectionQuotas:
             return False
         return True
 
-    def _delay_of_host_ms(self, host: str, now_ms: float) -> float:
+    def _host_delay_ms(self, host: str, now_ms: float) -> float:
         quotas = self._image.client_quotas
         names = (host, LOCALHOST, None) if is_loopback(host) else (host, None)
         limit = next((quota[IP_RATE] for name in names if (quota := quotas.get((("ip", name),))) and IP_RATE in quota), None)
@@ -311,20 +311,20 @@ class ConnectionQuotas:
 
     def entered(self, gate: Gate, host: str) -> None:
         """Count a newly admitted connection toward the limits."""
-        if not _is_of_quorum(gate):
+        if not _is_controller_listener(gate):
             self._by_host[host] += 1
-            self._close_surplus()
+            self._close_excess()
 
     def left(self, gate: Gate, host: str) -> None:
         """Release a closed connection's slot and admit waiting connections."""
-        if not _is_of_quorum(gate):
+        if not _is_controller_listener(gate):
             self._by_host[host] -= 1
             if not self._by_host[host]:
                 del self._by_host[host]
         for listener_gate in self._gates:
             listener_gate.let_in()
 
-    def _close_surplus(self) -> None:
+    def _close_excess(self) -> None:
         """Close the least recently used connections while there are more than ``max.connections``."""
         limit = self._config.get_int(MAX)
         while self._count() > limit:
@@ -336,5 +336,5 @@ class ConnectionQuotas:
             connection.close(REFUSED, f"it was the least recently used connection, and the limit of {limit} was exceeded ({MAX})")
 
 
-def _is_of_quorum(gate: Gate) -> bool:
+def _is_controller_listener(gate: Gate) -> bool:
     return gate.listener_name == CONTROLLER_LISTENER

@@ -150,7 +150,7 @@ class FaultyLink(asyncio.Protocol):
 
     def _begin(self) -> None:
         self._has_begun = True
-        self._move()
+        self._deliver_due()
 
     # --- rules ---------------------------------------------------------------------------------
 
@@ -166,9 +166,9 @@ class FaultyLink(asyncio.Protocol):
             if allowed is not self._files_allowed:
                 self._files_allowed = allowed
                 self._subject.reroute(self._subject_transport, sends_files=allowed)
-        self._move()
+        self._deliver_due()
 
-    def _move(self) -> None:
+    def _deliver_due(self) -> None:
         """Deliver any delayed data and close events that are due, and set a timer for the remainder."""
         if self._is_moving:
             # This is a reentrant call from the wrapped protocol, and the loop below is already running.
@@ -184,12 +184,12 @@ class FaultyLink(asyncio.Protocol):
         finally:
             self._is_moving = False
         if self._has_begun and self._is_done():
-            self._step_aside()
+            self._detach()
             return
-        self._regulate()
+        self._apply_backpressure()
         nexts = [at_ms for at_ms in (self._next_delivery_ms(), self._next_sending_ms()) if at_ms is not None]
         if nexts and self._timer is None:
-            self._timer = self._links.loop.call_later(max(0.0, min(nexts) - now_ms) / 1000, self._move)
+            self._timer = self._links.loop.call_later(max(0.0, min(nexts) - now_ms) / 1000, self._deliver_due)
 
     def _next_delivery_ms(self) -> float | None:
         return self._incoming.next_ms() if self._subject_reads and not self._subject_has_ended else None
@@ -204,13 +204,13 @@ class FaultyLink(asyncio.Protocol):
                 return
             if item is GIVEN_UP:
                 self._abort_transport()
-                self._tell_end(TimeoutError(errno.ETIMEDOUT, os.strerror(errno.ETIMEDOUT)))
+                self._notify_connection_lost(TimeoutError(errno.ETIMEDOUT, os.strerror(errno.ETIMEDOUT)))
             elif isinstance(item, _ConnectionEnd):
-                self._tell_end(item.error)
+                self._notify_connection_lost(item.error)
             else:
                 self._subject.data_received(cast(bytes, item))
 
-    def _tell_end(self, error: Exception | None) -> None:
+    def _notify_connection_lost(self, error: Exception | None) -> None:
         self._subject_has_ended = True
         self._incoming.clear()
         self._subject.connection_lost(error)
@@ -242,7 +242,7 @@ class FaultyLink(asyncio.Protocol):
         if self._transport is not None:
             self._transport.abort()
 
-    def _regulate(self) -> None:
+    def _apply_backpressure(self) -> None:
         """Pause reading or writing while too much delayed data is buffered."""
         fault = self._incoming.fault
         is_cut = fault is not None and fault.is_cut
@@ -267,7 +267,7 @@ class FaultyLink(asyncio.Protocol):
         right = self._party is not None and self._incoming.fault is None and self._outgoing.fault is None
         return right and not len(self._incoming) and not len(self._outgoing)
 
-    def _step_aside(self) -> None:
+    def _detach(self) -> None:
         self._links.left(self)
         if self._transport is None or self._subject_has_ended:
             return
@@ -304,13 +304,13 @@ class FaultyLink(asyncio.Protocol):
             self._first_bytes = b""
             faults, now_ms = self._links.faults, self._links.clock.now_ms()
             self._incoming.set_fault(faults.incoming(self._party), now_ms)
-            self._take_in(data)
+            self._enqueue_incoming(data)
             self.refresh()
         else:
-            self._take_in(data)
-            self._move()
+            self._enqueue_incoming(data)
+            self._deliver_due()
 
-    def _take_in(self, data: bytes) -> None:
+    def _enqueue_incoming(self, data: bytes) -> None:
         now_ms = self._links.clock.now_ms()
         for piece in self._incoming.pieces(data):
             self._incoming.put(piece, len(piece), now_ms)
@@ -322,18 +322,18 @@ class FaultyLink(asyncio.Protocol):
         if not self._subject_has_ended:
             # The peer was never identified. Deliver the received bytes so that the wrapped protocol rejects them as usual.
             if self._first_bytes:
-                self._take_in(self._first_bytes)
+                self._enqueue_incoming(self._first_bytes)
                 self._first_bytes = b""
             self._incoming.put(_ConnectionEnd("lost", exc), 0, self._links.clock.now_ms())
-        self._move()
+        self._deliver_due()
 
     def pause_writing(self) -> None:
         self._transport_is_full = True
-        self._regulate()
+        self._apply_backpressure()
 
     def resume_writing(self) -> None:
         self._transport_is_full = False
-        self._move()
+        self._deliver_due()
 
     # --- the subject's side --------------------------------------------------------------------
 
@@ -348,7 +348,7 @@ class FaultyLink(asyncio.Protocol):
         now_ms = self._links.clock.now_ms()
         for piece in self._outgoing.pieces(bytes(data)):
             self._outgoing.put(piece, len(piece), now_ms)
-        self._move()
+        self._deliver_due()
 
     def end(self, kind: str) -> None:
         """Called when the wrapped protocol closes the connection. Link faults delay the close in the same way that they delay data."""
@@ -360,16 +360,16 @@ class FaultyLink(asyncio.Protocol):
         if kind == "abort":
             self._outgoing.clear()
         self._outgoing.put(_ConnectionEnd(kind), 0, self._links.clock.now_ms())
-        self._move()
+        self._deliver_due()
 
     def read(self, reads: bool) -> None:
         """Resume or pause reading on behalf of the wrapped protocol."""
         self._subject_reads = reads
         if reads:
             # Deferred to avoid reentering the wrapped protocol.
-            self._links.loop.call_soon(self._move)
+            self._links.loop.call_soon(self._deliver_due)
         else:
-            self._regulate()
+            self._apply_backpressure()
 
     @property
     def held_bytes(self) -> int:

@@ -80,7 +80,7 @@ class Formatter:
         """
         release, levels = self._levels()
         records = self._bootstrap_records(release, levels)
-        found, broken = self._look(storage, tell)
+        found, broken = self._inspect_directories(storage, tell)
         if found and not self.ignore_formatted:
             raise StorageFormatError(
                 f"Log directory {next(iter(found))} is already formatted. "
@@ -172,7 +172,7 @@ class Formatter:
 
     # --- what is there and what is written -----------------------------------------------------
 
-    def _look(self, storage: Storage, tell: Callable[[str], None]) -> tuple[dict[Path, MetaProperties], set[Path]]:
+    def _inspect_directories(self, storage: Storage, tell: Callable[[str], None]) -> tuple[dict[Path, MetaProperties], set[Path]]:
         """Return the formatted directories and the unreadable directories."""
         found: dict[Path, MetaProperties] = {}
         broken: set[Path] = set()

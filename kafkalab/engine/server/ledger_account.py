@@ -67,7 +67,7 @@ _SEQUENCE_ERRORS: Final = frozenset({Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors
 """Idempotent producers recover from these errors and resend the batch, although the errors are not marked as retriable."""
 _PRODUCE: Final = ApiKey.PRODUCE
 _FETCH: Final = ApiKey.FETCH
-_Answer = tuple[int, int, float, Sequence[ProduceResult]]
+_ProduceResponse = tuple[int, int, float, Sequence[ProduceResult]]
 """A Produce response: its end position in the output stream, its request number, its time and its results."""
 _FetchResults: TypeAlias = "tuple[Sequence[FetchItem], Sequence[PartitionResponse | None]]"
 _Fetched = tuple[int, float, HostedPartition, int, int, int, Sequence[tuple[int, int]] | None]
@@ -89,7 +89,7 @@ class AccountedConnection(SendingConnection, Protocol):
     def request(self) -> RequestContext | None: ...
 
 
-class _WriteLane:
+class _WrittenRanges:
     """The offset ranges that a connection has written to one partition since the last ledger report. All ranges belong to the same leader
     epoch.
     """
@@ -130,13 +130,13 @@ class LedgerAccount:
         self._connection = connection
         self._stats = connection.info.stats
         self._id = (draft.node_id, connection.info.id, connection.accepted_ms)
-        self._answers: list[_Answer] = []
-        self._last_answers: deque[_Answer] = deque(maxlen=LAST_ANSWERS_MAX)
+        self._answers: list[_ProduceResponse] = []
+        self._last_answers: deque[_ProduceResponse] = deque(maxlen=LAST_ANSWERS_MAX)
         self._fold_at_count = FOLD_ANSWERS
         self._fold_at_bytes = FOLD_BYTES
         self._last_in_doubt_request = -1
         """The number of the latest request whose response was reported to the ledger as undelivered."""
-        self._lanes: dict[tuple[str, int], _WriteLane] = {}
+        self._lanes: dict[tuple[str, int], _WrittenRanges] = {}
         self._gaps: dict[tuple[str, int], deque[tuple[StoredBatch, int]]] = {}
         """Idempotent batches that were appended to the log even though the producer got a retriable error. Each batch is paired with its
         request number.
@@ -157,20 +157,20 @@ class LedgerAccount:
         if ctx.api_key is _PRODUCE:
             stats, results = self._stats, ctx.appended
             if has_errors or not is_written:
-                results = self._sort_out(ctx, body if is_written else None)
+                results = self._report_failed_batches(ctx, body if is_written else None)
             answers = self._answers
             answers.append((stats.bytes_out, stats.requests, self._connection.last_active_ms, results))
             if len(answers) >= self._fold_at_count or stats.bytes_in >= self._fold_at_bytes:
-                self._fold()
+                self._summarize_delivered()
         elif ctx.api_key is _FETCH:
             if ctx.fetched is None or not is_written or ctx.client_id.startswith(OWN_CLIENT_PREFIXES):
                 return
-            self._note_fetch(self._without_errors(ctx.fetched, body) if has_errors else ctx.fetched)
+            self._record_fetch(self._without_errors(ctx.fetched, body) if has_errors else ctx.fetched)
         elif isinstance(body, Mapping) and ctx.request is not None:
             if ctx.api_key is ApiKey.SHARE_FETCH:
-                self._note_acquired(ctx, body)
+                self._record_acquired(ctx, body)
             else:
-                self._note_groups(ctx, body)
+                self._record_group_request(ctx, body)
         if not self.is_changed:
             self._on_changed(self)
 
@@ -181,9 +181,9 @@ class LedgerAccount:
         self._is_closed = True
         has_given_up = self._connection.request is not None and self._connection.request.api_key is _PRODUCE
         self._is_broken = self._connection.receipt.is_reset or not is_by_client or has_given_up or self._was_late()
-        self._note_if_quiet()
+        self._record_if_idle()
         if not (self._is_broken or self._has_failed or self._connection.request or self._connection.receipt.has_unsent):
-            self._fold()
+            self._summarize_delivered()
             self._draft.part(self._client, () if self._answers else self._lanes)
         if self._has_asked and is_by_client:
             self._draft.left.append((self._id, self._draft.clock.now_ms()))
@@ -204,7 +204,7 @@ class LedgerAccount:
         """Whether any response was delayed for so long that the client may have timed out."""
         return any(number <= self._last_in_doubt_request for _, number, _, _ in (*self._last_answers, *self._answers))
 
-    def _note_if_quiet(self) -> None:
+    def _record_if_idle(self) -> None:
         connection, newest = self._connection, self._answers or self._last_answers
         if connection.waiting_bytes() or (connection.request is not None and connection.request.api_key is _PRODUCE):
             return
@@ -219,8 +219,8 @@ class LedgerAccount:
         :param is_last: whether the node is stopping.
         """
         if is_last and not self._is_closed:
-            self._note_if_quiet()
-        self._fold()
+            self._record_if_idle()
+        self._summarize_delivered()
         is_over = is_last or self._is_closed
         self._collect_fetches(is_over=is_over)
         for _, number, answered_ms, results in self._answers:
@@ -230,7 +230,7 @@ class LedgerAccount:
         if is_over:
             self._end(now_ms)
         for lane in self._lanes.values():
-            self._report_lane(lane)
+            self._report_ranges(lane)
         if self._last_answers and self._last_answers[-1][2] < now_ms - LAST_ANSWERS_MS:
             self._last_answers.clear()
         self._maybe_detach()
@@ -249,9 +249,9 @@ class LedgerAccount:
     def _end(self, now_ms: float) -> None:
         self._answers.clear()
         ctx = self._connection.request
-        if ctx is not None and ctx.api_key is _PRODUCE and (unanswered := self._sort_out(ctx, None)):
+        if ctx is not None and ctx.api_key is _PRODUCE and (unanswered := self._report_failed_batches(ctx, None)):
             self._answers.append((0, self._stats.requests, now_ms, unanswered))
-            self._fold()
+            self._summarize_delivered()
         for _, number, answered_ms, results in self._last_answers if self._is_broken else ():
             if answered_ms >= now_ms - LAST_ANSWERS_MS or number <= self._last_in_doubt_request:
                 self._report_all(results, number, BatchFate.UNCONFIRMED, answered_ms)
@@ -259,7 +259,7 @@ class LedgerAccount:
 
     # --- writes ----------------------------------------------------------------------------------
 
-    def _fold(self) -> None:
+    def _summarize_delivered(self) -> None:
         """Summarize the Produce responses that have been delivered as ranges of acknowledged offsets."""
         answers, lanes, stats = self._answers, self._lanes, self._stats
         receipt = self._connection.receipt
@@ -286,7 +286,7 @@ class LedgerAccount:
                     or lane.acks != acks
                     or start < lane.end
                 ):
-                    lane = self._new_lane(batch)
+                    lane = self._start_ranges(batch)
                 if start == lane.end:
                     lane.runs[-2] = lane.end = info.last_offset + 1
                 else:
@@ -303,26 +303,26 @@ class LedgerAccount:
         self._fold_at_count = len(self._answers) + FOLD_ANSWERS
         if stats.bytes_in >= self._fold_at_bytes:
             self._fold_at_bytes = stats.bytes_in + FOLD_BYTES
-            self._drop_old_answers()
+            self._drop_old_responses()
 
-    def _drop_old_answers(self) -> None:
+    def _drop_old_responses(self) -> None:
         size = sum(len(result.batch[4]) for answer in self._last_answers for result in answer[3] if result.batch is not None)
         while size > FOLD_BYTES and len(self._last_answers) > 1:
             oldest = self._last_answers.popleft()
             size -= sum(len(result.batch[4]) for result in oldest[3] if result.batch is not None)
 
-    def _new_lane(self, batch: StoredBatch) -> _WriteLane:
-        """Start a new :class:`_WriteLane` to track this connection's writes to the batch's partition.
+    def _start_ranges(self, batch: StoredBatch) -> _WrittenRanges:
+        """Start a new :class:`_WrittenRanges` to track this connection's writes to the batch's partition.
 
         This method is also called when an idempotent retry is acknowledged with an offset lower than those already tracked.
         """
         partition, leader_epoch, acks = batch[:3]
         key = partition.topic_partition
-        self._drop_lane(key)
+        self._drop_ranges(key)
         if key in self._gaps:
             self._acknowledge_gaps(key, batch)
         is_known = self._draft.meet(self._client, key)
-        lane = self._lanes[key] = _WriteLane(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
+        lane = self._lanes[key] = _WrittenRanges(batch, 0 if not acks else WATCHED_BATCHES if is_known or leader_epoch else FIRST_BATCHES)
         return lane
 
     def _acknowledge_gaps(self, key: tuple[str, int], later: StoredBatch) -> None:
@@ -332,16 +332,16 @@ class LedgerAccount:
         """
         for batch, number in self._gaps.pop(key):
             if batch[:2] == later[:2] and _producer_of(batch) == _producer_of(later) and batch[3].last_offset < later[3].first_offset:
-                lane = _WriteLane(batch, 0)
+                lane = _WrittenRanges(batch, 0)
                 lane.runs += (batch[3].first_offset, batch[3].last_offset + 1, int(lane.last_ms + self._draft.wall_offset_ms()))
-                self._report_lane(lane)
+                self._report_ranges(lane)
                 self._report(batch, number, BatchFate.UNCONFIRMED, later[5])
 
-    def _drop_lane(self, key: tuple[str, int]) -> None:
+    def _drop_ranges(self, key: tuple[str, int]) -> None:
         if (lane := self._lanes.pop(key, None)) is not None:
-            self._report_lane(lane)
+            self._report_ranges(lane)
 
-    def _report_lane(self, lane: _WriteLane) -> None:
+    def _report_ranges(self, lane: _WrittenRanges) -> None:
         if lane.runs:
             place, last_ms = place_of(lane.partition), lane.last_ms + self._draft.wall_offset_ms()
             written = WrittenRuns(
@@ -350,13 +350,13 @@ class LedgerAccount:
             self._draft.written.append(written)
             lane.runs, lane.end = [], -1
 
-    def _sort_out(self, ctx: RequestContext, body: Any) -> list[ProduceResult]:
+    def _report_failed_batches(self, ctx: RequestContext, body: Any) -> list[ProduceResult]:
         """Notify the ledger of batches that failed or received no response. Return the produce results for the remaining batches."""
         stored: dict[tuple[str, int], ProduceResult]
         stored = {result.batch[0].topic_partition: result for result in ctx.appended if result.batch is not None}
         if ctx.request is None or ctx.request.acks == 0:
             return list(stored.values())
-        self._fold()
+        self._summarize_delivered()
         errors = {} if body is None else self._errors(body, "partition_responses", "index")
         now_ms, number = self._draft.clock.now_ms(), self._stats.requests
         self._report_rejections(ctx, {key: error for key, error in errors.items() if key not in stored})
@@ -382,7 +382,7 @@ class LedgerAccount:
                 else:
                     continue
                 self._has_failed = True
-                self._drop_lane(key)
+                self._drop_ranges(key)
                 self._draft.meet(self._client, key)
         return list(stored.values())
 
@@ -457,7 +457,7 @@ class LedgerAccount:
         failed = self._errors(body, "partitions", "partition_index")
         return items, [None if item.key in failed else result for item, result in zip(items, results, strict=True)]
 
-    def _note_fetch(self, fetched: _FetchResults) -> None:
+    def _record_fetch(self, fetched: _FetchResults) -> None:
         items, results = fetched
         draft, index = self._draft, -1
         # This loop avoids zip(), which would make a single-partition fetch 1% slower.
@@ -508,7 +508,7 @@ class LedgerAccount:
             times = (run.at_ms + wall_offset_ms, run.last_ms + wall_offset_ms)
             self._draft.given.append(Given(run.at_ms, self._id, *facts, *times, run.holes, run.is_vague, **self._identity._asdict()))
 
-    def _note_acquired(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
+    def _record_acquired(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
         """Track the records that a share consumer acquired.
 
         The ledger counts these records as delivered even if the response is lost. This matches how share groups count deliveries.
@@ -551,7 +551,7 @@ class LedgerAccount:
                         )
                     )
 
-    def _note_groups(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
+    def _record_group_request(self, ctx: RequestContext, body: Mapping[str, Any]) -> None:
         if ctx.api_key is ApiKey.DELETE_GROUPS:
             self._draft.deleted_groups += [result["group_id"] for result in body["results"] if not result.get("error_code")]
             return

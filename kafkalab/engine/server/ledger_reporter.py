@@ -39,7 +39,7 @@ class LedgerReporter(ReportDraft):
     def opened(self, connection: ServerConnection) -> None:
         """Start tracking a new connection's writes and reads for the ledger."""
         if self._is_on and not connection.is_on_controller:
-            connection.account = LedgerAccount(self, connection, self._note_change)
+            connection.account = LedgerAccount(self, connection, self._mark_changed)
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Record the topic deletions in a metadata update."""
@@ -77,7 +77,7 @@ class LedgerReporter(ReportDraft):
 
     # --- reports ---------------------------------------------------------------------------------
 
-    def _note_change(self, account: LedgerAccount) -> None:
+    def _mark_changed(self, account: LedgerAccount) -> None:
         """Include this connection's ledger data in the next report."""
         if self._is_on and not account.is_changed:
             account.is_changed = True
@@ -94,7 +94,7 @@ class LedgerReporter(ReportDraft):
         for account in accounts:
             account.is_changed = False
             if account.collect(now_ms, is_last=is_last):
-                self._note_change(account)
+                self._mark_changed(account)
         facts = (self._leaders, self.written, self._attempts, self._markers, self.given, list(self.group_offsets.values()))
         report = NodeReport(self.node_id, now_ms, *facts, self.left, self._deleted_topics, self.deleted_groups, rejections=self.rejections)
         if any(report[2:]):

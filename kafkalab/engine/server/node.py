@@ -174,7 +174,7 @@ class KafkaNode:
         try:
             await self._connections.secure()
             if self._is_on_zookeeper and not self._spec.cluster_id:
-                await self._ask_cluster_id()
+                await self._fetch_cluster_id()
             spec = self._spec
             self._directory_id = self._directories.open(self._storage, cluster_id=spec.cluster_id, node_id=spec.node_id, rng=self._rng)
             if not self._is_on_zookeeper:
@@ -206,7 +206,7 @@ class KafkaNode:
         if self._broker is not None:
             self._broker.start()
 
-    async def _ask_cluster_id(self) -> None:
+    async def _fetch_cluster_id(self) -> None:
         # ZooKeeper modules are imported lazily, so that a KRaft cluster never loads them.
         from kafkalab.engine.server.zookeeper.membership import ask_cluster_id
 
@@ -422,16 +422,16 @@ class KafkaNode:
             self._snapshots.stop()
         self._connections.close()
         logs = len(self._log_manager.logs()) if self._hands_over and self._log_manager is not None else 0
-        self._clock.call_later(0.0, lambda: self._give_way(min(logs * GIVE_WAY_MS_PER_LOG, GIVE_WAY_MS_MAX), on_stopped))
+        self._clock.call_later(0.0, lambda: self._wait_for_new_leaders(min(logs * GIVE_WAY_MS_PER_LOG, GIVE_WAY_MS_MAX), on_stopped))
 
-    def _give_way(self, patience_ms: float, on_stopped: Callable[[], None]) -> None:
+    def _wait_for_new_leaders(self, patience_ms: float, on_stopped: Callable[[], None]) -> None:
         """Wait for the new partition leaders to serve their request backlog, and then close this node's files.
 
         The brokers share one process, so closing files would compete with the new leaders for the GIL. Brokers on separate machines do not
         have this problem.
         """
         if patience_ms >= GIVE_WAY_STEP_MS and not self._is_ended and self._machine.are_others_serving():
-            self._clock.call_later(GIVE_WAY_STEP_MS, lambda: self._give_way(patience_ms - GIVE_WAY_STEP_MS, on_stopped))
+            self._clock.call_later(GIVE_WAY_STEP_MS, lambda: self._wait_for_new_leaders(patience_ms - GIVE_WAY_STEP_MS, on_stopped))
         else:
             self._close_files(on_stopped)
 

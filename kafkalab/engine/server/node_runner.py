@@ -89,7 +89,7 @@ class NodeRunner:
         :param hands_over: whether to transfer leadership to other nodes first. This is unnecessary when all nodes are stopping together.
         """
         self.resume()
-        self._post(lambda: self._begin_stop(timeout * 1000 * HANDOVER_FRACTION if hands_over else 0.0))
+        self._post(lambda: self._start_shutdown(timeout * 1000 * HANDOVER_FRACTION if hands_over else 0.0))
         if not self._ended.wait(timeout) and not self._wait_for_files_closed():
             log.warning("node %d did not stop within %g s; killing it", self.spec.node_id, timeout)
             self.kill()
@@ -105,7 +105,7 @@ class NodeRunner:
     def kill(self) -> None:
         """Simulate SIGKILL: nothing is flushed, no other node is notified, and sockets are reset."""
         self._dying = True
-        self._post(self._die)
+        self._post(self._kill_now)
         self._awake.set()
         self._ended.wait(KILL_WAIT_S)
         self._thread.join(KILL_WAIT_S)
@@ -117,31 +117,31 @@ class NodeRunner:
 
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace the node's disk faults, and wait for the change to take effect."""
-        self._carry_out(lambda node: node.set_disk_faults(faults))
+        self._execute(lambda node: node.set_disk_faults(faults))
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace the node's link faults, and wait for the change to take effect."""
-        self._carry_out(lambda node: node.set_link_faults(faults))
+        self._execute(lambda node: node.set_link_faults(faults))
 
     def set_rules(self, states: tuple[RuleState, ...]) -> None:
         """Replace the node's fault injection rules, and wait until they are in effect."""
-        self._carry_out(lambda node: node.rules.set(states))
+        self._execute(lambda node: node.rules.set(states))
 
     def release(self, release: Release) -> None:
         """Release a request held by a fault rule, and wait for the node to process the release."""
-        self._carry_out(lambda node: node.rules.release(release))
+        self._execute(lambda node: node.rules.release(release))
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set the node's wall clock offset relative to the system clock, and wait for the change to take effect."""
-        self._carry_out(lambda node: node.set_clock_offset(offset_ms))
+        self._execute(lambda node: node.set_clock_offset(offset_ms))
 
     def set_capture(self, settings: CaptureSettings) -> None:
         """Set which requests the node captures. Does not wait for a paused node."""
-        self._carry_out(lambda node: node.capture.configure(settings))
+        self._execute(lambda node: node.capture.configure(settings))
 
     def flush_telemetry(self) -> None:
         """Make the node report its gauges and captured requests now. Does not wait for a paused node."""
-        self._carry_out(lambda node: node.flush_telemetry())
+        self._execute(lambda node: node.flush_telemetry())
 
     def visit(self, function: Callable[[Any], Any], timeout: float) -> Any:
         """Call ``function(node)`` on the node's thread and return the result.
@@ -157,7 +157,7 @@ class NodeRunner:
         self._post(call)
         return done.result(timeout)
 
-    def _carry_out(self, command: Callable[[AnyNode], None]) -> None:
+    def _execute(self, command: Callable[[AnyNode], None]) -> None:
         """Run a command on the node's thread and wait for it to finish.
 
         If the node is paused, return without waiting. The command then runs when the node resumes.
@@ -194,7 +194,7 @@ class NodeRunner:
             asleep.set()
             self._awake.wait()
             if self._dying:
-                self._die()
+                self._kill_now()
 
         self._awake.clear()
         self._post(sleep)
@@ -215,7 +215,7 @@ class NodeRunner:
 
     def _run(self) -> None:
         asyncio.set_event_loop(self._loop)
-        self._loop.set_exception_handler(self._broken)
+        self._loop.set_exception_handler(self._handle_loop_exception)
         self._loop.create_task(self._boot())
         try:
             self._loop.run_forever()
@@ -270,9 +270,9 @@ class NodeRunner:
         """Terminate the node after a fatal error, leaving its files in the same state as after a crash."""
         if self.failure is None and not self._dying:
             self.failure = why
-            self._die()
+            self._kill_now()
 
-    def _broken(self, loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    def _handle_loop_exception(self, loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
         """Handle an exception in a callback. A failed assertion terminates the node; anything else is logged."""
         error = context.get("exception")
         if isinstance(error, ApiError) and error.error is Errors.KAFKA_STORAGE_ERROR:
@@ -283,13 +283,13 @@ class NodeRunner:
         if isinstance(error, AssertionError):
             self._give_up(f"invariant violated: {error}")
 
-    def _begin_stop(self, handover_ms: float) -> None:
+    def _start_shutdown(self, handover_ms: float) -> None:
         if self._node is None:
             self._loop.stop()
         else:
             self._node.stop(self._loop.stop, handover_ms=handover_ms)
 
-    def _die(self) -> None:
+    def _kill_now(self) -> None:
         self._dying = True
         if self._node is not None:
             self._node.abandon(torn_tail_bytes=self._torn_tail_bytes)

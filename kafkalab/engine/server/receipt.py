@@ -96,7 +96,7 @@ class Receipt:
         """
         sent = connection.info.stats.bytes_out
         if self.read_bytes < sent and self._final_bytes is None:
-            self._look_for_reset(connection)
+            self._check_reset(connection)
             self.read_bytes = connection.taken_bytes()
         self._non_produce_span = (sent, sent + size)
 
@@ -106,7 +106,7 @@ class Receipt:
         If there is no reset, the earlier responses were delivered, even if the client has since timed out.
         """
         if self._final_bytes is None:
-            self._look_for_reset(connection)
+            self._check_reset(connection)
         if self._final_bytes is None:
             self.write_ends = (connection.taken_bytes(),) * 3
 
@@ -118,14 +118,14 @@ class Receipt:
     def delivered_bytes(self, connection: SendingConnection) -> int:
         """The number of bytes delivered to the client so far."""
         if self._final_bytes is None:
-            self._look_for_reset(connection)
+            self._check_reset(connection)
         if self._final_bytes is not None:
             return self._final_bytes
         taken = connection.taken_bytes()
         self.has_unsent = taken < connection.info.stats.bytes_out
         return taken
 
-    def _look_for_reset(self, connection: SendingConnection) -> None:
+    def _check_reset(self, connection: SendingConnection) -> None:
         if (reset := reset_of(connection.transport)) is not None:
             self._finish(connection, connection.transport, reset)
 

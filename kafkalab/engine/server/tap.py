@@ -87,7 +87,7 @@ class TapOwner(Protocol):
         """Schedule the collection of a connection's newly captured requests."""
 
 
-class _Asked(NamedTuple):
+class _ReceivedRequest(NamedTuple):
     """A fully received request."""
 
     number: int
@@ -272,7 +272,7 @@ class Tap:
             at_ms = connection.opened_ms
             opening: PackedRow = (0, 0, OPENED, 0, at_ms, at_ms, at_ms, at_ms, b"", b"", 0, (), ())
             self._ended[CONNECTION_KIND, Delivery.NOT_EXPECTED, ClosingCause.NONE].append(opening)
-        self._settle_written()
+        self._finalize_written()
         finished = [chunk for fate, rows in self._ended.items() for chunk in pack(connection, *fate, rows)]
         self._ended.clear()
         has_queue = self._stats.bytes_in > self._begun_bytes
@@ -316,11 +316,13 @@ class Tap:
         self._written[_PRODUCE].append(row)
         return True
 
-    def _asked(self, ctx: RequestContext, current: _Current) -> _Asked:
+    def _asked(self, ctx: RequestContext, current: _Current) -> _ReceivedRequest:
         version, frame, at, body_at, arrived_ms, began_ms = current
-        return _Asked(self._current_number, int(ctx.api_key), version, frame, at, body_at, arrived_ms, began_ms)
+        return _ReceivedRequest(self._current_number, int(ctx.api_key), version, frame, at, body_at, arrived_ms, began_ms)
 
-    def _end_request(self, asked: _Asked, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool) -> None:
+    def _end_request(
+        self, asked: _ReceivedRequest, ctx: RequestContext, chunks: Sequence[Any], body: Any, error_code: int, is_written: bool
+    ) -> None:
         if chunks and (not is_written or ctx.rule is not None):
             error_code = _first_error(ctx, body)
         row = self._row(asked, ctx, chunks, body, error_code)
@@ -339,7 +341,7 @@ class Tap:
             self._ended[kind, Delivery.UNANSWERED, self._cause or ClosingCause.RULE].append(row)
 
     def _row(
-        self, asked: _Asked, ctx: RequestContext | None, chunks: Sequence[Any] = (), body: Any = None, error_code: int = 0
+        self, asked: _ReceivedRequest, ctx: RequestContext | None, chunks: Sequence[Any] = (), body: Any = None, error_code: int = 0
     ) -> PackedRow:
         number, api_key, version, data, frame_at, body_at, arrived_ms, began_ms = asked
         now_ms = _monotonic() * 1000
@@ -378,7 +380,7 @@ class Tap:
         rare = tuple(Rare(rule=rule, detail=self._detail))
         return 0, -1, CLOSED, 0, now_ms, self._last_arrived_ms, now_ms, now_ms, b"", b"", 0, (), rare
 
-    def _read_requests(self, data: bytes | bytearray) -> Iterator[tuple[_Asked, int]]:
+    def _read_requests(self, data: bytes | bytearray) -> Iterator[tuple[_ReceivedRequest, int]]:
         """Yield each complete request in ``data``, together with its size. ``data`` holds received bytes that have not been handled yet."""
         at, number, now_ms = 0, self._number, _monotonic() * 1000
         while at + SIZE_BYTES < (end := at + SIZE_BYTES + int.from_bytes(data[at : at + SIZE_BYTES])) <= len(data):
@@ -398,7 +400,7 @@ class Tap:
                 return
             number += 1
             arrived_ms = next((at_ms for until, at_ms in self._arrivals if until >= self._begun_bytes + end), now_ms)
-            yield _Asked(number, header.api_key, header.version, frame, 0, header.body_at, arrived_ms, now_ms), end - at
+            yield _ReceivedRequest(number, header.api_key, header.version, frame, 0, header.body_at, arrived_ms, now_ms), end - at
             at = end
 
     def _abandon_fetch(self) -> None:
@@ -410,7 +412,7 @@ class Tap:
         if ctx is not None and ctx.api_key is ApiKey.FETCH and ctx.rule is None and not self._connection.waiting_bytes():
             self.abandoned()
 
-    def _settle_written(self) -> None:
+    def _finalize_written(self) -> None:
         """Mark captured requests as complete if their responses have been sent or can no longer be sent."""
         receipt = self._connection.receipt
         taken = receipt.delivered_bytes(self._connection) if self._written else 0

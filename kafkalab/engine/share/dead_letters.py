@@ -58,7 +58,7 @@ class DeadLetterWriter:
         ``on_done`` is called with the number of records written and the reason for any failure. It is not called if the share-partition has
         been closed.
         """
-        _LetterDelivery(self, share, runs, on_done).send()
+        _DeadLetterDelivery(self, share, runs, on_done).send()
 
     def topic(self, name: str) -> TopicImage | None:
         """Return the dead-letter topic, or None while it is being created.
@@ -82,7 +82,7 @@ class DeadLetterWriter:
         return topic
 
 
-class _LetterDelivery:
+class _DeadLetterDelivery:
     """Sends the dead-letter records for a set of offset ranges, one batch at a time."""
 
     def __init__(
@@ -119,7 +119,7 @@ class _LetterDelivery:
             self._fill(int(writer.image.topic_config(name).get("max.message.bytes") or writer.config.get_int("message.max.bytes")))
         timeout_ms = writer.config.get_int("request.timeout.ms")
         body = produce_body(topic.topic_id, {index: build_batch(self._batch)}, timeout_ms)
-        writer.network.send(registration.leader, ApiKey.PRODUCE, body, self._answered, timeout_ms=timeout_ms)
+        writer.network.send(registration.leader, ApiKey.PRODUCE, body, self._on_response, timeout_ms=timeout_ms)
 
     def _fill(self, bytes_max: int) -> None:
         room = min(bytes_max, BATCH_BYTES_MAX) - _FRAMING_BYTES
@@ -131,7 +131,7 @@ class _LetterDelivery:
             self._batch.append(letter)
             self._next = next(self._letters, None)
 
-    def _answered(self, response: ProduceResponse | None) -> None:
+    def _on_response(self, response: ProduceResponse | None) -> None:
         codes = [] if response is None else [part.error_code for topic in response.responses for part in topic.partition_responses]
         error = Errors.of(codes[0]) if codes else Errors.NETWORK_EXCEPTION
         if error.retriable:

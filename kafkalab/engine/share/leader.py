@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(slots=True)
-class _GroupAtLeader:
+class _GroupState:
     settings: DeliverySettings
     sessions: dict[str, ShareSession] = field(default_factory=dict)
     """The group's share sessions, keyed by member id."""
@@ -59,7 +59,7 @@ class ShareLeader:
         self._image = image
         self._replicas = replicas
         self._levels = InFlightLevels(replicas.node_id, clock, sink)
-        self._groups: dict[str, _GroupAtLeader] = {}
+        self._groups: dict[str, _GroupState] = {}
 
     # --- sessions --------------------------------------------------------------------------------
 
@@ -68,7 +68,7 @@ class ShareLeader:
 
         A member that replaces its session keeps its acquisition locks.
         """
-        group = self._groups.get(group_id) or _GroupAtLeader(delivery_settings(self._config, self._image, group_id))
+        group = self._groups.get(group_id) or _GroupState(delivery_settings(self._config, self._image, group_id))
         if (former := group.sessions.get(holder.member_id)) is not None:
             former.close()
         elif sum(len(share_group.sessions) for share_group in self._groups.values()) >= self._config.get_int(
@@ -108,7 +108,7 @@ class ShareLeader:
             for share in list(group.shares.values()):
                 share.release(session.holder.member_id)
                 self.changed(share)
-            self._maybe_forget(session.group_id)
+            self._maybe_remove_group(session.group_id)
 
     def settings(self, group_id: str) -> DeliverySettings:
         group = self._groups.get(group_id)
@@ -146,13 +146,13 @@ class ShareLeader:
         if share.error is not None:
             del group.shares[tp]
             self._levels.forget(share, is_unused=not group.sessions)
-            self._maybe_forget(group_id)
+            self._maybe_remove_group(group_id)
         elif not group.sessions and share.is_idle:
             share.close(ApiError(Errors.SHARE_SESSION_NOT_FOUND))
         elif share.is_loaded:
             self._levels.mark(share)
 
-    def _maybe_forget(self, group_id: str) -> None:
+    def _maybe_remove_group(self, group_id: str) -> None:
         if (group := self._groups.get(group_id)) is not None and not group.sessions and not group.shares:
             del self._groups[group_id]
 

@@ -39,7 +39,7 @@ _TRANSIENT: Final = frozenset(
     {Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_LOAD_IN_PROGRESS}
     | {Errors.NETWORK_EXCEPTION, Errors.REQUEST_TIMED_OUT}
 )
-_FOR_CLIENTS: Final = {
+_CLIENT_ERRORS: Final = {
     Errors.FENCED_LEADER_EPOCH: Errors.NOT_LEADER_OR_FOLLOWER,
     Errors.FENCED_STATE_EPOCH: Errors.NOT_LEADER_OR_FOLLOWER,
     Errors.GROUP_ID_NOT_FOUND: Errors.GROUP_ID_NOT_FOUND,
@@ -121,7 +121,7 @@ class SharePartition:
             self._store_alarm.cancel()
             self._lock_alarm.cancel()
             self._host.changed(self)
-            self._refuse_unconfirmed(error)
+            self._fail_unconfirmed(error)
             self._wake()
 
     def _wake(self) -> None:
@@ -280,7 +280,9 @@ class SharePartition:
                 self.outcomes_from = max(self.outcomes_from, self.given_up.popleft().last_offset + 1)
             self._move(run, DeliveryState.ARCHIVING if self.settings.dead_letter_topic else DeliveryState.ARCHIVED)
             if self.settings.ignored_dead_letter_topic:
-                self._note_letters("Dead-letter topics require share.version=2. Run kafka-features.sh upgrade --release-version 4.4.")
+                self._record_dead_letter_error(
+                    "Dead-letter topics require share.version=2. Run kafka-features.sh upgrade --release-version 4.4."
+                )
         else:
             self._move(run, AVAILABLE)
 
@@ -337,7 +339,7 @@ class SharePartition:
             # for their acknowledgements to be confirmed get an error.
             self._unwritten += runs
             self._store_alarm.set(RETRY_MS, self._write)
-            self._refuse_unconfirmed(_refusal(error))
+            self._fail_unconfirmed(_refusal(error))
         elif error:
             self.close(_refusal(error))
         else:
@@ -354,7 +356,7 @@ class SharePartition:
             for on_done in confirmed:
                 on_done(None)
 
-    def _refuse_unconfirmed(self, error: ApiError) -> None:
+    def _fail_unconfirmed(self, error: ApiError) -> None:
         waiting, self._unconfirmed = self._unconfirmed, []
         for on_done in waiting:
             on_done(error)
@@ -374,12 +376,12 @@ class SharePartition:
         As in Kafka, a record is archived even if that write failed. Otherwise the record would block the whole partition.
         """
         self._is_archiving = False
-        self._note_letters(failure)
+        self._record_dead_letter_error(failure)
         self.counts["dead_lettered"] += written
         for run in runs:
             self._move(run, DeliveryState.ARCHIVED)
 
-    def _note_letters(self, failure: str) -> None:
+    def _record_dead_letter_error(self, failure: str) -> None:
         if failure and failure != self.dead_letter_error:
             where = self.partition.topic_partition
             log.warning(
@@ -392,4 +394,4 @@ class SharePartition:
 
 
 def _refusal(error: Errors) -> ApiError:
-    return ApiError(_FOR_CLIENTS.get(error, Errors.UNKNOWN_SERVER_ERROR), f"The share coordinator returned {error.name}.")
+    return ApiError(_CLIENT_ERRORS.get(error, Errors.UNKNOWN_SERVER_ERROR), f"The share coordinator returned {error.name}.")

@@ -27,11 +27,13 @@ def as_roots(trusted: Sequence[x509.Certificate]) -> list[x509.Certificate]:
         with suppress(x509.ExtensionNotFound, x509.DuplicateExtension, UnsupportedAlgorithm, ValueError):
             if certificate.issuer != certificate.subject and certificate.extensions.get_extension_for_class(x509.BasicConstraints).value.ca:
                 # Leave an intermediate CA unchanged if its issuer is also trusted, because its chain already ends at a trusted root.
-                roots.append(certificate if any(root.subject == certificate.issuer for root in roots) else _stand_in(certificate))
+                roots.append(
+                    certificate if any(root.subject == certificate.issuer for root in roots) else _substitute_trust_anchor(certificate)
+                )
     return roots
 
 
-def _stand_in(authority: x509.Certificate) -> x509.Certificate:
+def _substitute_trust_anchor(authority: x509.Certificate) -> x509.Certificate:
     name, key = authority.subject, authority.public_key()
     builder = x509.CertificateBuilder().subject_name(name).issuer_name(name).public_key(key).serial_number(authority.serial_number)
     builder = builder.not_valid_before(authority.not_valid_before_utc).not_valid_after(authority.not_valid_after_utc)

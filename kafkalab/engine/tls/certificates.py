@@ -42,14 +42,14 @@ class KeyEntry:
         """Describe a weakness in the certificate chain that Java 17 tolerates but OpenSSL rejects by default. Return an empty string if
         there is none.
         """
-        return self._first_fault("sha1", RSA_BITS_MIN)
+        return self._first_weakness("sha1", RSA_BITS_MIN)
 
     @property
     def defect(self) -> str:
         """Describe a defect that makes both OpenSSL and Java reject the certificate chain. Return an empty string if there is none."""
-        return self._first_fault("md5", RSA_BITS_MIN_OF_JAVA)
+        return self._first_weakness("md5", RSA_BITS_MIN_OF_JAVA)
 
-    def _first_fault(self, hash_name: str, bits_min: int) -> str:
+    def _first_weakness(self, hash_name: str, bits_min: int) -> str:
         for certificate in self.chain:
             name = certificate.subject.rfc4514_string()
             with suppress(UnsupportedAlgorithm, ValueError):

@@ -46,26 +46,26 @@ def read_entries(data: bytes, password: str | None) -> list[KeyStoreEntry]:
     stream = io.BytesIO(data)
 
     def number(size: int) -> int:
-        return int.from_bytes(_take(stream, size))
+        return int.from_bytes(_read_exactly(stream, size))
 
     def certificate() -> bytes:
-        _take(stream, number(2))  # skip the certificate type, which is always X.509
-        return _take(stream, number(4))
+        _read_exactly(stream, number(2))  # skip the certificate type, which is always X.509
+        return _read_exactly(stream, number(4))
 
-    if _take(stream, 4) != MAGIC or number(4) != _VERSION:
+    if _read_exactly(stream, 4) != MAGIC or number(4) != _VERSION:
         raise ValueError("unknown version")
     entries = []
     for _ in range(number(4)):
         tag = number(4)
-        _take(stream, number(2) + 8)  # skip the alias and the creation time
+        _read_exactly(stream, number(2) + 8)  # skip the alias and the creation time
         if tag == _TRUSTED_ENTRY:
             entries.append(KeyStoreEntry((certificate(),)))
         elif tag == _KEY_ENTRY:
-            key = _take(stream, number(4))
+            key = _read_exactly(stream, number(4))
             entries.append(KeyStoreEntry(tuple(certificate() for _ in range(number(4))), key))
         else:
             raise ValueError("unknown keystore entry type")
-    content, digest = data[: stream.tell()], _take(stream, _DIGEST_SIZE)
+    content, digest = data[: stream.tell()], _read_exactly(stream, _DIGEST_SIZE)
     if password is not None and not hmac.compare_digest(digest, _digest(password, _DIGEST_SALT + content)):
         raise WrongPassword
     return entries
@@ -104,7 +104,7 @@ def _digest(password: str, data: bytes) -> bytes:
     return hashlib.sha1(password.encode("utf-16-be", "surrogatepass") + data).digest()
 
 
-def _take(stream: io.BytesIO, size: int) -> bytes:
+def _read_exactly(stream: io.BytesIO, size: int) -> bytes:
     data = stream.read(min(size, 2**31 - 1))
     if len(data) < size:
         raise ValueError("truncated data")

@@ -101,10 +101,10 @@ class Poller:
             try:
                 cpu_s = self.poll()
             except ClientError as e:
-                self._lose(str(e))
+                self._on_connection_lost(str(e))
             except Exception as e:  # Report lost contact on any error, so that stale metrics do not look current.
                 _log.exception("polling failed")
-                self._lose(f"{type(e).__name__}: {e}")
+                self._on_connection_lost(f"{type(e).__name__}: {e}")
             self._due.wait(max(INTERVAL_S, cpu_s / CPU_SHARE))
             self._due.clear()
 
@@ -120,7 +120,7 @@ class Poller:
         of_controller = {} if controller is None or controller.failure else controller.levels
         if time.monotonic() >= self._settings_due_s:
             self._min_isr, self._settings_due_s = {}, time.monotonic() + SETTINGS_INTERVAL_S
-        topics = self._survey(None, partial(survey_topics, metadata=metadata, moves=of_controller, min_isr=self._min_isr))
+        topics = self._poll_node(None, partial(survey_topics, metadata=metadata, moves=of_controller, min_isr=self._min_isr))
         if topics.failure:
             # The queried broker just failed. Retry, so that the client either uses another broker or detects that the cluster is down.
             survey_topics(topics, metadata, of_controller, self._min_isr)
@@ -143,8 +143,10 @@ class Poller:
 
     def _ask_all(self, metadata: ClusterMetadata) -> None:
         asks: dict[int | None, Callable[[BrokerSurvey], None]] = {None: survey_controller}
-        asks |= {node_id: partial(_survey_broker, node_id=node_id, metadata=metadata) for node_id in metadata.brokers}
-        begun = {node_id: self._workers.submit(self._survey, node_id, ask) for node_id, ask in asks.items() if node_id not in self._pending}
+        asks |= {node_id: partial(_poll_broker, node_id=node_id, metadata=metadata) for node_id in metadata.brokers}
+        begun = {
+            node_id: self._workers.submit(self._poll_node, node_id, ask) for node_id, ask in asks.items() if node_id not in self._pending
+        }
         self._pending |= begun
         wait(begun.values(), PATIENCE_S)
         for node_id in [node_id for node_id, future in self._pending.items() if future.done()]:
@@ -154,7 +156,7 @@ class Poller:
             self._latest[node_id] = survey
         self._latest = {node_id: survey for node_id, survey in self._latest.items() if node_id in asks}
 
-    def _survey(self, node_id: int | None, ask: Callable[[BrokerSurvey], None]) -> BrokerSurvey:
+    def _poll_node(self, node_id: int | None, ask: Callable[[BrokerSurvey], None]) -> BrokerSurvey:
         survey, began_s = BrokerSurvey(self._client, node_id), time.thread_time()
         try:
             ask(survey)
@@ -175,7 +177,7 @@ class Poller:
             changed |= levels
         self._hub.take_in(events, changed, 0)
 
-    def _lose(self, cause: str) -> None:
+    def _on_connection_lost(self, cause: str) -> None:
         if not self._client.is_cancelled():
             at_ms = time.time() * 1000
             events = [ContactLost(at_ms=at_ms, node_id=-1, cause=cause), *self._sightings.lose_all(at_ms)]
@@ -185,7 +187,7 @@ class Poller:
             )
 
 
-def _survey_broker(survey: BrokerSurvey, node_id: int, metadata: ClusterMetadata) -> None:
+def _poll_broker(survey: BrokerSurvey, node_id: int, metadata: ClusterMetadata) -> None:
     # Query committed offsets before log offsets, so that no committed offset appears to be beyond the high watermark.
     survey_groups(survey, node_id)
     survey_transactions(survey, node_id)

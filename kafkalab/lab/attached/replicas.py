@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from kafkalab.engine.protocol.messages import DescribeProducersRequest, ListOffsetsRequest
 
 _CONSUMER: Final = -1
-_DEBUGGER: Final = -2
+_DEBUGGING_REPLICA_ID: Final = -2
 """Kafka's debugging replica id for ListOffsets requests.
 
 With this id, followers also respond, and the latest offset is the log end offset instead of the high watermark.
@@ -36,11 +36,11 @@ def survey_replicas(survey: BrokerSurvey, node_id: int, metadata: ClusterMetadat
     led = [name for name, partition in hosted.items() if partition.leader == node_id]
     # Query the log start offset, last stable offset, high watermark and log end offset in that order. The results then stay in ascending
     # order even if records are produced between the queries.
-    starts = _offsets(survey, hosted, EARLIEST, _DEBUGGER)
+    starts = _offsets(survey, hosted, EARLIEST, _DEBUGGING_REPLICA_ID)
     starts |= _offsets(survey, [name for name in led if name not in starts], EARLIEST, _CONSUMER)
     stable = _offsets(survey, led, LATEST, _CONSUMER, read_committed=True)
     watermarks = _offsets(survey, led, LATEST, _CONSUMER)
-    ends = _offsets(survey, hosted, LATEST, _DEBUGGER)
+    ends = _offsets(survey, hosted, LATEST, _DEBUGGING_REPLICA_ID)
     sizes = _sizes(survey)
     producers = _oldest_open_producers(survey, [name for name, offset in stable.items() if offset < watermarks.get(name, -1)])
     for name, partition in hosted.items():

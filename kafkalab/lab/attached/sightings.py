@@ -55,16 +55,16 @@ class Sightings:
                 presence=presence,
                 cause=cause,
             )
-        return self._change_to(nodes, at_ms)
+        return self._update_nodes(nodes, at_ms)
 
     def lose_all(self, at_ms: float) -> list[Event]:
         """Record that the whole cluster is unreachable."""
         lost = {
             node_id: replace(node, presence="unreached", cause="") for node_id, node in self._nodes.items() if node.presence != "fenced"
         }
-        return self._change_to(self._nodes | lost, at_ms)
+        return self._update_nodes(self._nodes | lost, at_ms)
 
-    def _change_to(self, nodes: dict[int, NodeSighted], at_ms: float) -> list[Event]:
+    def _update_nodes(self, nodes: dict[int, NodeSighted], at_ms: float) -> list[Event]:
         before, self._nodes = self._nodes, nodes
         return [
             *(replace(node, at_ms=at_ms) for node_id, node in nodes.items() if before.get(node_id) != node),

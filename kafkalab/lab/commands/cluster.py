@@ -63,17 +63,17 @@ REMOVAL_TIMEOUT_S: Final = 600.0
 POWER_LOSS: Final = translatable("a power loss")
 
 
-def _says_isolate(call: Spoken) -> str:
+def _describe_isolate(call: Spoken) -> str:
     return translatable("Isolate {party} from {other_party}").format(
         party=call["a"], other_party=call["b"] or translatable("all other nodes")
     )
 
 
-def _says_cut(call: Spoken) -> str:
+def _describe_cut(call: Spoken) -> str:
     return translatable("Cut the link from {party} to {other_party}").format(party=call["a"], other_party=call["b"])
 
 
-def _says_heal(call: Spoken) -> str:
+def _describe_heal(call: Spoken) -> str:
     if call["a"] is None:
         return translatable("Heal all links")
     if call["b"] is None:
@@ -81,14 +81,14 @@ def _says_heal(call: Spoken) -> str:
     return translatable("Heal the link between {party} and {other_party}").format(party=call["a"], other_party=call["b"])
 
 
-def _says_jump_clock(call: Spoken) -> str:
+def _describe_jump_clock(call: Spoken) -> str:
     seconds = call["seconds"]
     forward = translatable("Set the clock on {node_id} forward by {seconds:g} s")
     text = forward if seconds >= 0 else translatable("Set the clock on {node_id} back by {seconds:g} s")
     return text.format(node_id=call["node_id"], seconds=abs(seconds))
 
 
-def _says_set_rack(call: Spoken) -> str:
+def _describe_set_rack(call: Spoken) -> str:
     return (
         translatable("Remove {node_id} from its rack").format(node_id=call["node_id"])
         if call["rack"] is None
@@ -96,17 +96,17 @@ def _says_set_rack(call: Spoken) -> str:
     )
 
 
-def _says_fill_disk(call: Spoken) -> str:
+def _describe_fill_disk(call: Spoken) -> str:
     whole, single = translatable("Fill the disk on {node_id}"), translatable("Fill log directory {number} on {node_id}")
     return (whole if call["directory"] is None else single).format(node_id=call["node_id"], number=call["directory"])
 
 
-def _says_break_disk(call: Spoken) -> str:
+def _describe_break_disk(call: Spoken) -> str:
     whole, single = translatable("Inject a disk fault on {node_id}"), translatable("Inject a fault in log directory {number} on {node_id}")
     return (whole if call["directory"] is None else single).format(node_id=call["node_id"], number=call["directory"])
 
 
-def _says_elect(call: Spoken) -> str:
+def _describe_elect(call: Spoken) -> str:
     topic, partition, unclean = call["topic"], call["partition"], call["unclean"]
     if topic is None:
         text = translatable("Run unclean leader elections") if unclean else translatable("Elect preferred leaders")
@@ -121,7 +121,7 @@ def _says_elect(call: Spoken) -> str:
     return text.format(topic=topic, partition=f"{topic}-{partition}")
 
 
-def _says_reassign(call: Spoken) -> str:
+def _describe_reassign(call: Spoken) -> str:
     name = f"{call['topic']}-{call['partition']}"
     if call["replicas"] is None:
         return translatable("Cancel the reassignment of {partition}").format(partition=name)
@@ -161,7 +161,7 @@ class ClientCommands(WireCommands, AclCommands):
 
         def led(levels: Mapping[LevelKey, Level]) -> bool:
             topic = LevelView(levels).get(TopicKey(name))
-            return topic is not None and all(_is_led(levels, name, number) for number in range(topic.partitions))
+            return topic is not None and all(_has_leader(levels, name, number) for number in range(topic.partitions))
 
         if not self._wait_for_levels(led, timeout):
             raise HostError(
@@ -213,7 +213,7 @@ class ClientCommands(WireCommands, AclCommands):
             )
 
     @command(
-        _says_elect,
+        _describe_elect,
         title="Elect leaders",
         tip="Elects the preferred (first) replica as leader if it is in sync. An unclean election can choose any live replica.",
     )
@@ -236,7 +236,9 @@ class ClientCommands(WireCommands, AclCommands):
         with self._admin.task(translatable("Electing leaders"), timeout) as client:
             elect_leaders(client, partitions, unclean=unclean)
 
-    @command(_says_reassign, title="Reassign", tip="Copies the partition to the new replicas, then removes the old replicas.", menu=TOPIC)
+    @command(
+        _describe_reassign, title="Reassign", tip="Copies the partition to the new replicas, then removes the old replicas.", menu=TOPIC
+    )
     def reassign(self, topic: str, partition: int, replicas: Brokers | None, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Reassign a partition to the given brokers and wait for the reassignment to complete.
 
@@ -344,7 +346,9 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         self._supervisor.end(node_id, lambda runner: runner.power_loss(torn_tail), POWER_LOSS)
 
     @command(
-        _says_set_rack, title="Set rack", tip="Kafka spreads the replicas of new topics across racks. Restarts the broker if it is running."
+        _describe_set_rack,
+        title="Set rack",
+        tip="Kafka spreads the replicas of new topics across racks. Restarts the broker if it is running.",
     )
     def set_rack(self, node_id: NodeId, rack: str | None = None) -> None:
         """Set or clear a broker's rack. A running broker is restarted, because brokers report their rack when they register."""
@@ -372,12 +376,12 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
 
     # --- disks ---------------------------------------------------------------------------------------
 
-    @command(_says_fill_disk, title="Fill disk", tip="Simulates a full disk so that writes fail.", menu=FAULTS)
+    @command(_describe_fill_disk, title="Fill disk", tip="Simulates a full disk so that writes fail.", menu=FAULTS)
     def fill_disk(self, node_id: NodeId, directory: int | None = None, *, free_bytes: int = 0) -> None:
         """Simulate a full disk after another ``free_bytes`` bytes, for one log directory (numbered from 1) or all of them."""
         self._disks.set_fault(node_id, directory, "full", free_bytes)
 
-    @command(_says_break_disk, title="Inject disk fault", tip="Makes the disk fail, become read-only or disappear.", menu=FAULTS)
+    @command(_describe_break_disk, title="Inject disk fault", tip="Makes the disk fail, become read-only or disappear.", menu=FAULTS)
     def break_disk(self, node_id: NodeId, directory: int | None = None, *, kind: DiskKind = "broken") -> None:
         """Break a node's disk: ``broken`` (reads and writes fail), ``read_only`` or ``vanished``.
 
@@ -400,7 +404,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
     # --- links and clocks ----------------------------------------------------------------------------
 
     @command(
-        _says_isolate,
+        _describe_isolate,
         title="Isolate",
         tip="Blocks traffic in both directions. Connections are not closed, so each side detects the fault only through timeouts.",
         menu=FAULTS,
@@ -413,7 +417,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         """
         self._links.isolate(a, b)
 
-    @command(_says_cut, title="Cut", tip="Blocks traffic in one direction.", menu=FAULTS)
+    @command(_describe_cut, title="Cut", tip="Blocks traffic in one direction.", menu=FAULTS)
     def cut(self, a: Party, b: Party) -> None:
         """Block traffic from ``a`` to ``b``. The other direction still works."""
         self._links.cut(a, b)
@@ -458,12 +462,12 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         """
         self._links.slow(a, b, bytes_per_second, one_way=one_way)
 
-    @command(_says_heal, title="Heal", tip="Removes network faults and delivers any delayed data.", menu=FAULTS)
+    @command(_describe_heal, title="Heal", tip="Removes network faults and delivers any delayed data.", menu=FAULTS)
     def heal(self, a: Party | None = None, b: Party | None = None) -> None:
         """Remove network faults between two endpoints, on all links of one endpoint, or everywhere. Delayed data is delivered."""
         self._links.heal(a, b)
 
-    @command(_says_jump_clock, title="Shift clock", tip="Changes the wall clock only. Timers are not affected.", menu=FAULTS)
+    @command(_describe_jump_clock, title="Shift clock", tip="Changes the wall clock only. Timers are not affected.", menu=FAULTS)
     def jump_clock(self, node_id: NodeId, seconds: float) -> None:
         """Move a node's wall clock forward by ``seconds``, or back if the value is negative.
 
@@ -550,7 +554,7 @@ def parse_order(line: str) -> Call:
     return by_verb[verb].read(words)
 
 
-def _is_led(levels: Mapping[LevelKey, Level], topic: str, partition: int) -> bool:
+def _has_leader(levels: Mapping[LevelKey, Level], topic: str, partition: int) -> bool:
     """Whether the controller has elected a leader for the partition and the elected broker has assumed leadership."""
     replica = LevelView(levels).leader_replica(topic, partition)
     return replica is not None and replica.is_leader

@@ -72,7 +72,7 @@ class JavaCommands:
                     "Set the worker's port instead of listeners. The worker only listens on loopback because it can access your files."
                 )
             )
-        java = self._own_java()
+        java = self._get_java_supervisor()
         recipe = java.prepare(JavaKind.CONNECT, given, kafka_home, download=download)
         return java.named(java.add(recipe, program, timeout, port, plugins)).wait_until_running()
 
@@ -94,7 +94,7 @@ class JavaCommands:
         from kafkalab.lab.java.word_count import prepare_cluster
 
         check_types(HostError, str | os.PathLike | None, kafka_home=kafka_home)
-        given, java = _given(config, program), self._own_java()
+        given, java = _given(config, program), self._get_java_supervisor()
         recipe = java.prepare(JavaKind.WORD_COUNT, given, kafka_home, download=download)
         with self._admin.task(translatable("Creating the WordCount demo topics"), timeout) as client:
             given.setdefault("group.protocol", prepare_cluster(client, self._java_surroundings().replicas()))
@@ -107,12 +107,12 @@ class JavaCommands:
     )
     def kill_java(self, program: str) -> None:
         """Kill a Connect worker or a WordCount instance as SIGKILL would."""
-        self._own_java().named(program).end(JavaState.KILLED)
+        self._get_java_supervisor().named(program).end(JavaState.KILLED)
 
     @command("Stop {program}", title="Stop Java process", tip="The process commits its offsets and closes its clients before it exits.")
     def stop_java(self, program: str, timeout: float = STOP_TIMEOUT_S) -> None:
         """Shut down a Java process gracefully, and kill it if the timeout expires. On Windows, the process is always killed."""
-        self._own_java().named(program).end(JavaState.STOPPED, timeout)
+        self._get_java_supervisor().named(program).end(JavaState.STOPPED, timeout)
 
     @command(
         "Restart {program}", title="Restart Java process", tip="Restarts the process with the same config, port and state.", local_only=True
@@ -120,13 +120,13 @@ class JavaCommands:
     def restart_java(self, program: str, timeout: float = JAVA_TIMEOUT_S) -> JavaProgram:
         """Restart a Java process and wait until it is ready. A running process is stopped first."""
         self.stop_java(program)
-        self._own_java().launch(program, timeout)
-        return self._own_java().named(program).wait_until_running()
+        self._get_java_supervisor().launch(program, timeout)
+        return self._get_java_supervisor().named(program).wait_until_running()
 
     @command("Remove {program}", title="Remove Java process", tip="Stops the process and deletes its log and local state.")
     def remove_java(self, program: str, timeout: float = STOP_TIMEOUT_S) -> None:
         """Stop and remove a Java process. Its topics and its group are kept."""
-        self._own_java().remove(program, timeout)
+        self._get_java_supervisor().remove(program, timeout)
 
     @command(
         "Create connector {connector}",
@@ -137,7 +137,7 @@ class JavaCommands:
     def create_connector(self, connector: str, config: Settings, *, timeout: float = STOP_TIMEOUT_S) -> None:
         """Create a connector or replace its config, using a worker started by :meth:`start_connect`. Its tasks start asynchronously."""
         check_types(HostError, str, connector=connector)
-        self._own_java().create_connector(connector, _given(config), timeout)
+        self._get_java_supervisor().create_connector(connector, _given(config), timeout)
 
     @property
     def java_programs(self) -> dict[str, JavaProgram]:
@@ -147,16 +147,16 @@ class JavaCommands:
     @query()
     def java_log(self, program: str) -> list[str]:
         """The last 5,000 lines of a Java process's output."""
-        return self._own_java().named(program).log()
+        return self._get_java_supervisor().named(program).log()
 
     def _start_first_worker(self, *, waits: bool) -> None:
         """Start the Connect worker requested by ``--connect``. The app passes ``waits=False``, because it displays the startup progress."""
-        java = self._own_java()
+        java = self._get_java_supervisor()
         worker = java.named(java.add(java.prepare(JavaKind.CONNECT, {}, None, download=False), None, JAVA_TIMEOUT_S))
         if waits:
             worker.wait_until_running()
 
-    def _own_java(self) -> JavaSupervisor:
+    def _get_java_supervisor(self) -> JavaSupervisor:
         from kafkalab.lab.java.supervisor import JavaSupervisor
 
         with _making:

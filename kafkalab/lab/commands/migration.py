@@ -16,7 +16,7 @@ MigrationGoal = Annotated[str, ("controllers", "dual_write", "brokers", "end")]
 STEP_TIMEOUT_S: Final = 120.0
 
 
-def _says_migrate(call: Spoken) -> str:
+def _describe_migrate(call: Spoken) -> str:
     if call["one_step"]:
         return translatable("Run the next migration step")
     if call["until"] == "end":
@@ -33,7 +33,7 @@ class MigrationCommands:
     _migration: ClusterMigration | None = None
 
     @command(
-        _says_migrate,
+        _describe_migrate,
         title="Migrate to KRaft",
         tip="Moves the metadata from ZooKeeper to KRaft controllers while clients keep running. Each broker restarts twice.",
     )
@@ -45,7 +45,7 @@ class MigrationCommands:
         :param one_step: return after the next step, such as the restart of one broker.
         :param timeout: the timeout for each step.
         """
-        self._own_migration().migrate(until, one_step=one_step, timeout=timeout)
+        self._require_migration().migrate(until, one_step=one_step, timeout=timeout)
 
     @command(
         "Roll back the migration",
@@ -57,9 +57,9 @@ class MigrationCommands:
         :param one_step: return after the next step.
         :param timeout: the timeout for each step.
         """
-        self._own_migration().roll_back(one_step=one_step, timeout=timeout)
+        self._require_migration().roll_back(one_step=one_step, timeout=timeout)
 
-    def _own_migration(self) -> ClusterMigration:
+    def _require_migration(self) -> ClusterMigration:
         if self._migration is None:
             raise HostError(
                 translatable(

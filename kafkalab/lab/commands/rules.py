@@ -30,14 +30,14 @@ def _rule_of(arguments: Mapping[str, Any]) -> Rule:
     return Rule(**{name: value for name, value in arguments.items() if name not in ("self", "replaces")})
 
 
-def _says_add_rule(call: Spoken) -> str:
+def _describe_add_rule(call: Spoken) -> str:
     try:
         return rule_words(checked(_rule_of(call.values)))
     except InvalidRule:
         return translatable("Add a rule")
 
 
-def _says_break_client(call: Spoken) -> str:
+def _describe_break_client(call: Spoken) -> str:
     try:
         fault = classic_named(call["fault"]).title
     except InvalidRule:
@@ -47,7 +47,7 @@ def _says_break_client(call: Spoken) -> str:
     return (any_client if target is None else named_client).format(client=target, fault=fault)
 
 
-def _says_switch_rule(call: Spoken) -> str:
+def _describe_switch_rule(call: Spoken) -> str:
     return (translatable("Enable rule {rule}") if call["on"] else translatable("Disable rule {rule}")).format(rule=call["rule_id"])
 
 
@@ -64,7 +64,7 @@ class RuleCommands:
         """Wait until the telemetry gauges meet a condition. Return False on timeout."""
         raise NotImplementedError
 
-    @command(_says_add_rule, title="Add a rule", tip="Fails, drops, delays or holds matching requests.", menu=FAULTS)
+    @command(_describe_add_rule, title="Add a rule", tip="Fails, drops, delays or holds matching requests.", menu=FAULTS)
     def add_rule(
         self,
         api: str | None = None,
@@ -121,7 +121,7 @@ class RuleCommands:
             self._supervisor.node(rule.node)
         return self._rules.add(rule, replaces=replaces)
 
-    @command(_says_break_client, title="Inject a client fault", tip="Adds a rule that injects a preset fault.", menu=FAULTS)
+    @command(_describe_break_client, title="Inject a client fault", tip="Adds a rule that injects a preset fault.", menu=FAULTS)
     def break_client(
         self, fault: ClassicName, client: str | None = None, *, app: str | None = None, times: int | None = 1, after: int = 0
     ) -> AddedRule:
@@ -134,7 +134,7 @@ class RuleCommands:
             return self._rules.add(classic_rule(fault, app=app, client=client, times=times, after=after))
 
     @command(
-        _says_switch_rule,
+        _describe_switch_rule,
         title="Enable or disable a rule",
         tip="Enables or disables a rule without changing its position in the list, its counters or its held requests.",
         menu=FAULTS,
@@ -165,7 +165,7 @@ class RuleCommands:
         check_types(RuleRejected, Mapping | None, edits=edits)
         held = self._held_or_raise(request_id)
         with refusing():
-            self._end_held(held, Release(held.id, checked_edits(held.fields, edits or {})))
+            self._release_held(held, Release(held.id, checked_edits(held.fields, edits or {})))
 
     @command(
         "Fail held request {request_id} with {error}",
@@ -177,7 +177,7 @@ class RuleCommands:
         """Fail a held request with an error for the partitions that its rule matched."""
         held = self._held_or_raise(request_id)
         with refusing():
-            self._end_held(held, Release(held.id, {}, checked_error(api_named(held.api), error)))
+            self._release_held(held, Release(held.id, {}, checked_error(api_named(held.api), error)))
 
     @query()
     def rules(self) -> list[RuleState]:
@@ -214,6 +214,6 @@ class RuleCommands:
             raise RuleRejected(text.format(id=request_id, ids=", ".join(map(str, held)) or translatable("none")))
         return held[request_id]
 
-    def _end_held(self, held: HeldRequest, release: Release) -> None:
+    def _release_held(self, held: HeldRequest, release: Release) -> None:
         if (runner := self._supervisor.live_runner(self._supervisor.node(held.node_id))) is not None:
             runner.release(release)

@@ -52,7 +52,7 @@ class WireCommands:
         from kafkalab.client.topics import delete_records
 
         with self._admin.session(translatable("Deleting records"), timeout) as client:
-            delete_records(client, _by_partition(before, _natural, "500"))
+            delete_records(client, _by_partition(before, _non_negative_int, "500"))
 
     @command(
         "Empty topic {topic}",
@@ -156,7 +156,7 @@ class WireCommands:
 
         def read(value: Any) -> Committed | None:
             offset, metadata = value if isinstance(value, tuple | list) else (value, "")
-            return None if offset is None else Committed(_natural(offset), str(metadata))
+            return None if offset is None else Committed(_non_negative_int(offset), str(metadata))
 
         with self._admin.session(translatable("Setting offsets of group {group!r}").format(group=group), timeout) as client:
             set_positions(client, group, _by_partition(offsets, read, "500"))
@@ -191,14 +191,14 @@ class WireCommands:
             abort_transaction(client, transactional_id)
 
 
-def _natural(value: object) -> int:
+def _non_negative_int(value: object) -> int:
     if (number := int(str(value))) < 0:
         raise ValueError(value)
     return number
 
 
 def _brokers(value: Any) -> list[int]:
-    return [_natural(broker) for broker in (value.split(",") if isinstance(value, str) else value)]
+    return [_non_negative_int(broker) for broker in (value.split(",") if isinstance(value, str) else value)]
 
 
 def _by_partition(given: Settings, read: Callable[[Any], T], example: str) -> dict[TopicPartition, T]:

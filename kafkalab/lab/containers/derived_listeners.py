@@ -41,7 +41,7 @@ KafkaLab never runs the command.
 
 def lacks_listeners(config: Mapping[str, str]) -> bool:
     """Whether the brokers advertise a listener that is neither defined in the config nor one of the default listeners."""
-    return LISTENERS not in config and {listener.name for listener in _of_brokers(config, ADVERTISED)} not in (
+    return LISTENERS not in config and {listener.name for listener in _broker_listeners(config, ADVERTISED)} not in (
         set(),
         {PLAINTEXT},
         {SASL_SSL},
@@ -66,7 +66,7 @@ def with_derived_listeners(config: Mapping[str, str], *, host: str | None, adver
     replaced = (LISTENERS, ADVERTISED, BETWEEN_BROKERS, PROTOCOL_BETWEEN_BROKERS)
     kept = {key: value for key, value in config.items() if key not in replaced and not key.startswith(of_controllers)}
     bound_host = LOCALHOST if host is None else checked_host("host", host)
-    told = _on_own_ports(_of_brokers(config, ADVERTISED) or _of_brokers(config, LISTENERS))
+    told = _with_distinct_ports(_broker_listeners(config, ADVERTISED) or _broker_listeners(config, LISTENERS))
     told = _reachable(told, bound_host, None if advertised_host is None else checked_host("advertised host", advertised_host))
     if not told:
         return kept
@@ -76,12 +76,12 @@ def with_derived_listeners(config: Mapping[str, str], *, host: str | None, adver
     return kept | derived
 
 
-def _of_brokers(config: Mapping[str, str], key: str) -> list[Named]:
+def _broker_listeners(config: Mapping[str, str], key: str) -> list[Named]:
     named = endpoints_in(config, key) if config.get(key, "").strip() else []
     return [listener for listener in named if listener.name not in controller_names(config)]
 
 
-def _on_own_ports(told: Sequence[Named]) -> list[Named]:
+def _with_distinct_ports(told: Sequence[Named]) -> list[Named]:
     """Give each listener its own port.
 
     A container config can advertise port 9092 twice: once inside the container network and once on the host. The loopback listener keeps

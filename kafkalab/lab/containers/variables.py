@@ -90,11 +90,11 @@ def read_container(
     for path, found in sources:
         if not any(variable.key.startswith("KAFKA_") or variable.key in _READ_HERE for variable in found):
             _log.warning("%s does not define any KAFKA_* variables", path)
-    _warn_of_dropped_nodes(sources, on_zookeeper)
+    _warn_ignored_nodes(sources, on_zookeeper)
     return translate(sources, replaced, environment, on_zookeeper=on_zookeeper)
 
 
-def _warn_of_dropped_nodes(sources: Sequence[Source], on_zookeeper: bool) -> None:
+def _warn_ignored_nodes(sources: Sequence[Source], on_zookeeper: bool) -> None:
     """Warn if the files describe ZooKeeper or several brokers, because env files only set configs that all brokers share."""
     node_ids: dict[str, None] = {}
     for path, found in sources:

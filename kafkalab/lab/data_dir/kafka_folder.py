@@ -64,7 +64,7 @@ def find_kafka_node(data_dir: Path) -> ClusterPlan | None:
         text = translatable("belongs to broker {node_id} of a ZooKeeper-based Apache Kafka cluster, which KafkaLab cannot start")
         raise _refusal(data_dir, text.format(node_id=identity.get("broker.id", "?")))
     node_id, cluster_id = int(identity["node.id"]), identity["cluster.id"]
-    rack = _check_alone(data_dir, node_id, identity.get("directory.id"))
+    rack = _check_single_node(data_dir, node_id, identity.get("directory.id"))
     if known is not None and (known.cluster_id, known.nodes[0].node_id) == (cluster_id, node_id):
         return known
     return ClusterPlan(cluster_id, (NodePlan(node_id, COMBINED, (), is_folder_itself=True, rack=rack),))
@@ -94,7 +94,7 @@ def _identity(data_dir: Path) -> Mapping[str, str]:
     return found
 
 
-def _check_alone(data_dir: Path, node_id: int, directory_id: str | None) -> str | None:
+def _check_single_node(data_dir: Path, node_id: int, directory_id: str | None) -> str | None:
     """Check that the node is a broker, is the only voter, and has no other log directory. Return the node's rack.
 
     :raises HostError: if any of these checks fails.

@@ -22,7 +22,7 @@ from kafkalab.engine.raft.snapshot_store import SnapshotId, parse_snapshot_name
 from kafkalab.engine.record.control import ControlType, decode_key
 from kafkalab.engine.record.quorum_records import decode_voters
 
-_WHOLE: Final = ""
+_COMPLETE_SNAPSHOT_SUFFIX: Final = ""
 """Complete snapshots have no extra file name suffix. Incomplete snapshots have the suffix ``.part``."""
 
 
@@ -67,7 +67,7 @@ def read_stored_metadata(log_dir: Path) -> StoredMetadata:
     try:
         snapshot = _newest_snapshot(directory)
         if snapshot is not None:
-            _take_snapshot(found, directory / snapshot.file_name, snapshot)
+            _load_snapshot(found, directory / snapshot.file_name, snapshot)
         loader = MetadataLoader(found.image)
         for batch in PartitionReader(directory).batches(found.image.offset + 1):
             if not batch.is_valid:
@@ -82,10 +82,10 @@ def read_stored_metadata(log_dir: Path) -> StoredMetadata:
 
 def _newest_snapshot(directory: Path) -> SnapshotId | None:
     names = (parse_snapshot_name(path.name) for path in directory.iterdir())
-    return max((name[0] for name in names if name is not None and name[1] == _WHOLE), default=None)
+    return max((name[0] for name in names if name is not None and name[1] == _COMPLETE_SNAPSHOT_SUFFIX), default=None)
 
 
-def _take_snapshot(found: StoredMetadata, path: Path, snapshot: SnapshotId) -> None:
+def _load_snapshot(found: StoredMetadata, path: Path, snapshot: SnapshotId) -> None:
     delta = MetadataDelta()
     for batch in read_batches(path):
         for value in _values_of(found, batch):

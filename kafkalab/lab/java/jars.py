@@ -85,7 +85,7 @@ def missing_jars(kind: JavaKind, kafka_home: str | None = None) -> list[PinnedJa
 
     :raises HostError: if the given Kafka installation does not include the application.
     """
-    return [] if _jars_of_named_folder(kind, kafka_home) else [jar for jar in pinned_jars(kind) if jar.find() is None]
+    return [] if _jars_in_kafka_home(kind, kafka_home) else [jar for jar in pinned_jars(kind) if jar.find() is None]
 
 
 def megabytes_of(jars: Sequence[PinnedJar]) -> int:
@@ -99,7 +99,7 @@ def class_path(kind: JavaKind, kafka_home: str | None = None) -> list[Path]:
     :raises JarsMissing: if some jars have to be downloaded first.
     :raises HostError: if the given Kafka installation does not include the application.
     """
-    if jars := _jars_of_named_folder(kind, kafka_home):
+    if jars := _jars_in_kafka_home(kind, kafka_home):
         return jars
     found = {jar: jar.find() for jar in pinned_jars(kind)}
     if missing := [jar for jar, path in found.items() if path is None]:
@@ -123,7 +123,7 @@ def remember_kafka_folder(kind: JavaKind, folder: Path) -> None:
         file.write(os.fsencode(folder.absolute()))
 
 
-def _jars_of_named_folder(kind: JavaKind, kafka_home: str | None) -> list[Path]:
+def _jars_in_kafka_home(kind: JavaKind, kafka_home: str | None) -> list[Path]:
     if named := kafka_home or os.environ.get("KAFKALAB_KAFKA_HOME"):
         return _jars_in(Path(named), kind)
     try:

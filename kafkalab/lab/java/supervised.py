@@ -78,7 +78,7 @@ class SupervisedProgram:
             self.now = replace(self.now, pid=tree.pid)
             self._enter(JavaState.STARTING)
         reader = self._in_thread(self._read, output)
-        self._in_thread(self._await_end, tree, reader)
+        self._in_thread(self._await_exit, tree, reader)
         self._in_thread(self._await_readiness, tree, timeout)
 
     def wait_until_running(self) -> JavaProgram:
@@ -149,7 +149,7 @@ class SupervisedProgram:
         self._cause = ""
         self._enter(JavaState.RUNNING)
 
-    def _await_end(self, tree: ProcessTree, reader: threading.Thread) -> None:
+    def _await_exit(self, tree: ProcessTree, reader: threading.Thread) -> None:
         status = self.workspace.wait(tree)
         # Limit the wait: a plugin's child process may have left the process group and still hold the pipe open.
         reader.join(1.0)

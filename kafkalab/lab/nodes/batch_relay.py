@@ -28,12 +28,12 @@ class BatchRelay:
         self._send = send
         self._has_news = threading.Condition()
         self._sending = threading.Lock()
-        self._empty()
+        self._reset()
         self._is_closed = False
         self._thread = threading.Thread(target=self._run, name="kafkalab-capture", daemon=True)
         self._thread.start()
 
-    def _empty(self) -> None:
+    def _reset(self) -> None:
         self._finished: deque[RowChunk] = deque()
         self._unfinished: dict[int, Sequence[RowChunk]] = {}
         self._topic_names: dict[uuid.UUID, str] = {}
@@ -73,7 +73,7 @@ class BatchRelay:
                     return
                 batch = CapturedBatch(self._node_id, self._finished, self._unfinished, self._topic_names, self._dropped)
                 reports = self._reports
-                self._empty()
+                self._reset()
             if any(batch[1:]):
                 self._send("capture", batch)
             for report in reports:

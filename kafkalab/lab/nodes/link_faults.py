@@ -87,7 +87,7 @@ class LinkControl:
         """Clear the faults between two endpoints, on all links of one endpoint, or on all links."""
         parties = [frozenset(self._ends(party)) for party in (a, b) if party is not None]
         with self._commands:
-            healed = [direction for direction in self._faults if _joins(direction, parties)]
+            healed = [direction for direction in self._faults if _connects(direction, parties)]
             for direction in healed:
                 del self._faults[direction]
             # Take the timestamp before applying the fault. Nodes react immediately, and their events must not appear to precede the fault.
@@ -161,7 +161,7 @@ class LinkControl:
         self._hub.level(LinksKey(), links_level(fault for _, fault in sorted(self._faults.items())))
 
 
-def _joins(direction: tuple[int, int], parties: Sequence[Collection[int]]) -> bool:
+def _connects(direction: tuple[int, int], parties: Sequence[Collection[int]]) -> bool:
     """Whether a link connects the endpoints in ``parties``.
 
     If ``parties`` has only one distinct endpoint, any link to or from that endpoint matches.

@@ -58,7 +58,7 @@ class LogAccess:
         try:
             return read_cells(lambda offset: self._ask(replica, ReplicaUpkeep.read, offset, PIECE_BYTES), first_offset, end_offset)
         except ApiError as e:
-            raise replica.refusal(_why_failed(e)) from e
+            raise replica.refusal(_failure_reason(e)) from e
 
     def batch(self, node_id: int, topic: str, partition: int, offset: int) -> LogPiece:
         """Read the batch that contains ``offset`` from one replica."""
@@ -73,7 +73,7 @@ class LogAccess:
 
     def roll(self, topic: str, partition: int | None, node_id: int | None) -> None:
         """Roll the log of every eligible replica. Fail if no replica is eligible."""
-        self._ask_all(self._replicas(topic, partition, node_id), ReplicaUpkeep.roll)
+        self._call_on_all(self._replicas(topic, partition, node_id), ReplicaUpkeep.roll)
 
     def clean(self, topic: str, partition: int | None, node_id: int | None, timeout: float) -> int:
         """Clean the log of every eligible replica. Fail if no replica is eligible.
@@ -83,7 +83,7 @@ class LogAccess:
         check_types(HostError, int | float, timeout=timeout)
         deadline = time.monotonic() + timeout
         removed: dict[TopicPartition, int] = {}
-        for replica, is_compacting in self._ask_all(self._replicas(topic, partition, node_id), ReplicaUpkeep.clean).items():
+        for replica, is_compacting in self._call_on_all(self._replicas(topic, partition, node_id), ReplicaUpkeep.clean).items():
             if is_compacting:
                 while (request := self._ask(replica, ReplicaUpkeep.cleaning)).is_open:
                     if time.monotonic() >= deadline:
@@ -109,7 +109,7 @@ class LogAccess:
                 tp = TopicPartition(topic, number)
                 chosen = [replica_id for replica_id in sorted(level.replicas, key=level.leader.__ne__) if node_id in (None, replica_id)]
                 replicas += [_Replica(replica_id, tp) for replica_id in chosen]
-                awaited |= self._ends_to_reach(tp, level, chosen)
+                awaited |= self._target_offsets(tp, level, chosen)
         if not replicas:
             name = topic if partition is None else TopicPartition(topic, partition)
             raise HostError(translatable("Node {node_id} has no replica of {name}.").format(node_id=node_id, name=name))
@@ -118,7 +118,7 @@ class LogAccess:
         )
         return replicas
 
-    def _ends_to_reach(self, tp: TopicPartition, level: PartitionLevel, chosen: Sequence[int]) -> dict[ReplicaKey, tuple[int, int]]:
+    def _target_offsets(self, tp: TopicPartition, level: PartitionLevel, chosen: Sequence[int]) -> dict[ReplicaKey, tuple[int, int]]:
         followers = [
             replica_id for replica_id in chosen if replica_id in level.isr and replica_id != level.leader and self._is_running(replica_id)
         ]
@@ -134,7 +134,7 @@ class LogAccess:
         node = self._supervisor.nodes.get(node_id)
         return node is not None and node.state is RunState.RUNNING
 
-    def _ask_all(self, replicas: Sequence[_Replica], method: Callable[[ReplicaUpkeep], T]) -> dict[_Replica, T]:
+    def _call_on_all(self, replicas: Sequence[_Replica], method: Callable[[ReplicaUpkeep], T]) -> dict[_Replica, T]:
         """Call ``method`` on each replica and return the successful results.
 
         If every replica rejects the call, raise the error from the first running replica.
@@ -159,7 +159,7 @@ class LogAccess:
         if state is not RunState.RUNNING or runner is None:
             raise replica.refusal(translatable("The broker is not running (state: {state}).").format(state=translatable(state.value)))
         try:
-            answer: T | UpkeepRefused = runner.visit(partial(_in_node, replica.tp, method, args), ANSWER_WAIT_S)
+            answer: T | UpkeepRefused = runner.visit(partial(_run_on_node, replica.tp, method, args), ANSWER_WAIT_S)
         except (TimeoutError, CancelledError, ChildEnded) as e:
             raise replica.refusal(translatable("The broker did not respond.")) from e
         if isinstance(answer, UpkeepRefused):
@@ -173,7 +173,7 @@ def _checked_replica(node_id: int, topic: str, partition: int, **offsets: int) -
     return _Replica(node_id, TopicPartition(topic, partition))
 
 
-def _in_node(tp: TopicPartition, method: Callable[..., Any], args: tuple[int, ...], node: KafkaNode) -> Any:
+def _run_on_node(tp: TopicPartition, method: Callable[..., Any], args: tuple[int, ...], node: KafkaNode) -> Any:
     """Run a log operation on the node's thread. Errors are returned rather than raised, because an exception would stop the node."""
     upkeep = None if node.replica_manager is None else node.replica_manager.upkeep(tp)
     if upkeep is None:
@@ -183,10 +183,10 @@ def _in_node(tp: TopicPartition, method: Callable[..., Any], args: tuple[int, ..
     except UpkeepRefused as e:
         return e
     except (ApiError, OSError) as e:
-        return UpkeepRefused(_why_failed(e))
+        return UpkeepRefused(_failure_reason(e))
 
 
-def _why_failed(error: ApiError | OSError) -> str:
+def _failure_reason(error: ApiError | OSError) -> str:
     why = error.message or error.error.name if isinstance(error, ApiError) else error.strerror or str(error)
     return translatable("Cannot access the log files: {why}").format(why=why)
 

@@ -33,7 +33,7 @@ These calls are slow. Running them in separate threads also lets a simulated pow
 """
 
 
-class _RemoteReferee:
+class _RemoteRuleSelector:
     """Asks the cluster host which fault rule should fire for a request. The host decides because it counts each rule's matches across all
     nodes.
     """
@@ -76,7 +76,7 @@ def _run(link: ParentLink, start: RemoteCall, spec: NodeSpec) -> int:
         return result
 
     runner.on_exit = lambda _reason: link.end(LinkEnd.WORK_ENDED)
-    referee = _RemoteReferee(link)
+    referee = _RemoteRuleSelector(link)
     runner.referee = referee.ask
     runner.start()
     # Wait in a separate thread, so that faults can be injected while the node is starting.

@@ -45,7 +45,7 @@ _log = logging.getLogger(logger_name(__name__))
 START_TIMEOUT_S: Final = 60.0
 QUICK_STOP_TIMEOUT_S: Final = 5.0
 """The shutdown timeout when no quorum is available. It is short because leadership cannot be transferred without a quorum."""
-_CAN_LISTEN_WHERE_HELD: Final = sys.platform == "linux"
+_CAN_LISTEN_ON_RESERVED_PORT: Final = sys.platform == "linux"
 """Whether a node can listen on a port while the host's placeholder socket is still bound to that port.
 
 Only Linux allows this. On other systems, the placeholder must be closed first, so another process could take the port before the node does.
@@ -240,7 +240,7 @@ class NodeSupervisor:
             runner.referee = self._rules.decide
             node.runner, node.sink, node.failure = runner, sink, None
             self._move(node, RunState.STARTING)
-            if not _CAN_LISTEN_WHERE_HELD:
+            if not _CAN_LISTEN_ON_RESERVED_PORT:
                 self._release_ports(node)
             runner.start()
 
@@ -430,7 +430,7 @@ class NodeSupervisor:
 
         :raises HostError: if the node does not exist or is not running.
         """
-        _, runner = self._switch(
+        _, runner = self._transition(
             node_id, RunState.RUNNING, RunState.PAUSED, translatable("Node {node_id} cannot be paused because it is {state}.")
         )
         at_ms = wall_ms()
@@ -443,9 +443,9 @@ class NodeSupervisor:
         :raises HostError: if the node does not exist or is not paused.
         """
         refusal = translatable("Node {node_id} cannot be resumed because it is {state}.")
-        self._resume(*self._switch(node_id, RunState.PAUSED, RunState.RUNNING, refusal))
+        self._resume(*self._transition(node_id, RunState.PAUSED, RunState.RUNNING, refusal))
 
-    def _switch(self, node_id: int, before: RunState, after: RunState, refusal: str) -> tuple[SupervisedNode, Runner]:
+    def _transition(self, node_id: int, before: RunState, after: RunState, refusal: str) -> tuple[SupervisedNode, Runner]:
         with self.changed:
             node = self.node(node_id)
             if node.state is not before or node.runner is None:

@@ -77,7 +77,7 @@ class ProcessRunner:
         """Start the process without waiting for the node to be ready."""
         assert self._child is None, "a runner lives once"
         self._child = ChildProcess("kafkalab.lab.nodes.node_process")
-        self._child.listen(self._take, self._ended)
+        self._child.listen(self._on_message, self._ended)
         self._started = self._child.call("start", self.spec)
 
     def wait_ready(self, timeout: float) -> None:
@@ -128,38 +128,38 @@ class ProcessRunner:
 
     def set_disk_faults(self, faults: tuple[DiskFault, ...]) -> None:
         """Replace the node's disk faults. If the process is paused, return without waiting."""
-        self._set("set_disk_faults", faults)
+        self._call_and_wait("set_disk_faults", faults)
 
     def set_link_faults(self, faults: tuple[LinkFault, ...]) -> None:
         """Replace the node's link faults. If the process is paused, return without waiting."""
-        self._set("set_link_faults", faults)
+        self._call_and_wait("set_link_faults", faults)
 
     def set_rules(self, states: tuple[RuleState, ...]) -> None:
         """Replace the node's fault injection rules. If the process is paused, return without waiting."""
-        self._set("set_rules", states)
+        self._call_and_wait("set_rules", states)
 
     def release(self, release: Release) -> None:
         """Release a request that is held by a fault rule. If the process is paused, return without waiting."""
-        self._set("release", release)
+        self._call_and_wait("release", release)
 
     def set_clock_offset(self, offset_ms: int) -> None:
         """Set the node's wall clock offset. If the process is paused, return without waiting."""
-        self._set("set_clock_offset", offset_ms)
+        self._call_and_wait("set_clock_offset", offset_ms)
 
     def set_capture(self, settings: CaptureSettings) -> None:
         """Configure which requests the node captures. If the process is paused, return without waiting."""
-        self._set("set_capture", settings)
+        self._call_and_wait("set_capture", settings)
 
     def flush_telemetry(self) -> None:
         """Make the node report its gauges and captured requests immediately. If the process is paused, return without waiting."""
         if not self._is_paused:
-            self._set("flush_telemetry")
+            self._call_and_wait("flush_telemetry")
 
     def visit(self, function: Callable[[KafkaNode], Any], timeout: float) -> Any:
         """Call ``function`` in the node's process, with the running node as its argument, and return the result."""
         return self._call("visit", function, timeout).result(timeout)
 
-    def _set(self, method: str, *values: Any) -> None:
+    def _call_and_wait(self, method: str, *values: Any) -> None:
         answer = self._call(method, *values)
         deadline = time.monotonic() + COMMAND_WAIT_S
         while self.is_alive and not self._is_paused and time.monotonic() < deadline:
@@ -198,28 +198,28 @@ class ProcessRunner:
 
     # --- in the thread that reads from the child -----------------------------------------------------
 
-    def _take(self, kind: str, value: Any) -> None:
+    def _on_message(self, kind: str, value: Any) -> None:
         if kind == "telemetry":
-            self._pass_on(*value)
+            self._forward_telemetry(*value)
         elif kind == "capture":
             self._sink.capture(value)
         elif kind == "tally":
             self._sink.tally(value)
         elif kind == "matched":
-            self._decide(*value)
+            self._on_verdict_request(*value)
         else:
             assert kind == "exit", kind
             self.failure, self.exit_signal = value
             self._has_reported_all = True
 
-    def _decide(self, question: int, rule_ids: tuple[int, ...]) -> None:
+    def _on_verdict_request(self, question: int, rule_ids: tuple[int, ...]) -> None:
         assert self.referee is not None, "a node with rules has a host"
-        self.referee(rule_ids, partial(self._tell_verdict, question))
+        self.referee(rule_ids, partial(self._send_verdict, question))
 
-    def _tell_verdict(self, question: int, verdict: RuleVerdict) -> None:
+    def _send_verdict(self, question: int, verdict: RuleVerdict) -> None:
         self._call("verdict", question, verdict)
 
-    def _pass_on(self, events: list[Any], levels: Mapping[Any, Any], dropped: int) -> None:
+    def _forward_telemetry(self, events: list[Any], levels: Mapping[Any, Any], dropped: int) -> None:
         logs = LevelView(levels).get(LogsKey(self.spec.node_id))
         self._is_closing_logs = self._is_closing_logs or (logs is not None and logs.work == "closing")
         self._sink.take_in(events, levels, dropped)

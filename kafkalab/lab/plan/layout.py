@@ -275,10 +275,10 @@ def roles_in_folder(
     if (known := remembered_plan(data_dir)) is None:
         return roles
     gone = {node.node_id for node in known.nodes if node.has_left}
-    return {node_id: names for node_id, names in _with_later_nodes(roles, known).items() if node_id not in gone}
+    return {node_id: names for node_id, names in _with_added_nodes(roles, known).items() if node_id not in gone}
 
 
-def _with_later_nodes(roles: Mapping[int, frozenset[str]], known: ClusterPlan) -> dict[int, frozenset[str]]:
+def _with_added_nodes(roles: Mapping[int, frozenset[str]], known: ClusterPlan) -> dict[int, frozenset[str]]:
     """Extend ``roles`` with the nodes that were added after the cluster was created.
 
     In ZooKeeper mode, the controllers and ZooKeeper servers are taken from ``cluster.json``, because a migration may have added or removed
@@ -370,7 +370,7 @@ def plan(
                 ).format(path=data_dir, found=known.cluster_id, asked=cluster_id)
             )
         _check_same_ensemble(data_dir, known, ensemble.size)
-        roles = _with_later_nodes(roles, known)
+        roles = _with_added_nodes(roles, known)
         gone = {node.node_id for node in known.nodes if node.has_left}
         _check_log_dirs(data_dir, known, log_dirs)
         _check_same_quorum(data_dir, known, {node_id for node_id, names in roles.items() if CONTROLLER in names}, roles)
@@ -396,14 +396,14 @@ def plan(
     for node_id, names in sorted(roles.items()):
         if node_id in gone:
             continue
-        old, place = remembered.get(node_id), places.get(node_id, _place_of(node_id, remembered.values()))
+        old, place = remembered.get(node_id), places.get(node_id, _broker_index(node_id, remembered.values()))
         own = (
             _broker_listeners(listeners, place, old, ports, own_ports.get(node_id, {}), is_added=node_id not in places)
             if BROKER in names
             else []
         )
         if CONTROLLER in names:
-            own.append(_on_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
+            own.append(_with_port(listeners.controller, ports.take(listeners.controller.host, quorum.get(node_id))))
         if ZOOKEEPER in names:
             own = [
                 ensemble.client_listener(client_ports.get(node_id) or ports.take(ensemble.host, _port_of(old, ZOOKEEPER_LISTENER))),
@@ -423,7 +423,7 @@ def plan(
     return result
 
 
-def _place_of(node_id: int, nodes: Iterable[NodePlan]) -> int:
+def _broker_index(node_id: int, nodes: Iterable[NodePlan]) -> int:
     """Return the zero-based index of an added broker, which determines its preferred port and its rack."""
     return node_id - min((node.node_id for node in nodes if BROKER in node.roles), default=1)
 
@@ -523,11 +523,11 @@ def _broker_listeners(
         elif is_added:
             # A broker that is added later has no guaranteed port. If the next consecutive port is busy, use a different port.
             port = ports.take(asked.host, port if ports.is_open(port, _port_of(old, asked.name)) else _port_of(old, asked.name))
-        own.append(_on_port(asked, port, above))
+        own.append(_with_port(asked, port, above))
     return own
 
 
-def _on_port(asked: Endpoint, port: int, above: int = 0) -> Endpoint:
+def _with_port(asked: Endpoint, port: int, above: int = 0) -> Endpoint:
     """Return a copy of the listener with its port set to ``port``. If the listener has a separate advertised port, ``above`` is added to
     the advertised port.
     """
@@ -574,7 +574,7 @@ def with_controller(data_dir: Path, cluster: ClusterPlan, rng: Random) -> Cluste
     like = cluster.controllers[0].controller_listener
     assert like is not None, "controllers have a listener"
     port = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng).take(like.host, None)
-    added = NodePlan(first, frozenset({CONTROLLER}), (_on_port(like, port),), has_joined=True)
+    added = NodePlan(first, frozenset({CONTROLLER}), (_with_port(like, port),), has_joined=True)
     remember_plan(data_dir, replace(known, nodes=(*known.nodes, added)))
     return replace(cluster, nodes=(*cluster.nodes, added))
 
@@ -591,7 +591,7 @@ def with_quorum(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     wanted = _quorum_ports(asked, dict.fromkeys(ids), ports)
     added = [
         NodePlan(
-            node_id, frozenset({CONTROLLER}), (_on_port(asked, ports.take(asked.host, wanted.get(node_id))),), mode=MetadataMode.MIGRATING
+            node_id, frozenset({CONTROLLER}), (_with_port(asked, ports.take(asked.host, wanted.get(node_id))),), mode=MetadataMode.MIGRATING
         )
         for node_id in ids
     ]
@@ -606,7 +606,7 @@ def with_broker(data_dir: Path, cluster: ClusterPlan, listeners: ListenerPlans, 
     """
     known = remembered_plan(data_dir) or cluster
     node_id = next(unused_ids(max(node.node_id for node in known.brokers), {node.node_id for node in known.nodes}))
-    place = _place_of(node_id, known.nodes)
+    place = _broker_index(node_id, known.nodes)
     if len(known.brokers) >= NODES_MAX or node_id > NODE_ID_MAX:
         raise HostError(translatable("A cluster can have at most {count} brokers, including removed ones.").format(count=NODES_MAX))
     ports = _Ports(set(), {listener.port for node in known.nodes for listener in node.listeners}, rng)
@@ -709,10 +709,10 @@ def _check_log_dirs(data_dir: Path, known: ClusterPlan, asked: int) -> None:
 
 def log_dirs_of(folder: Path) -> int:
     """The number of log directories in a node's directory."""
-    return max((count for count in range(1, LOG_DIRS_MAX + 1) if _holds_a_log_dir(log_directories(folder, count)[-1])), default=0)
+    return max((count for count in range(1, LOG_DIRS_MAX + 1) if _is_log_dir(log_directories(folder, count)[-1])), default=0)
 
 
-def _holds_a_log_dir(folder: Path) -> bool:
+def _is_log_dir(folder: Path) -> bool:
     return (folder / META_PROPERTIES_FILE).exists()
 
 
@@ -739,11 +739,13 @@ def remembered_plan(data_dir: Path) -> ClusterPlan | None:
         return _parse(json.loads(text))
     except (ValueError, TypeError, KeyError, AttributeError) as e:
         raise HostError(
-            translatable("{path} is invalid: {reason}. Fix the file or choose another directory.").format(path=path, reason=_flaw(e))
+            translatable("{path} is invalid: {reason}. Fix the file or choose another directory.").format(
+                path=path, reason=_describe_error(e)
+            )
         ) from e
 
 
-def _flaw(error: Exception) -> str:
+def _describe_error(error: Exception) -> str:
     if isinstance(error, json.JSONDecodeError):
         return translatable("invalid JSON at line {line}, column {column}").format(line=error.lineno, column=error.colno)
     if isinstance(error, KeyError):
@@ -768,7 +770,9 @@ def _parse(data: Any) -> ClusterPlan:
             raise ValueError(f"node {key} has invalid roles {sorted(names)!r}")
         broker_port = _port(value["broker_port"]) if BROKER in names else None
         controller_port = _port(value["controller_port"]) if CONTROLLER in names else None
-        listeners = tuple(_listener(listener) for listener in value.get("listeners", ())) or _usual_listeners(broker_port, controller_port)
+        listeners = tuple(_listener(listener) for listener in value.get("listeners", ())) or _default_listeners(
+            broker_port, controller_port
+        )
         if ZOOKEEPER in names and [listener.name for listener in listeners] != [ZOOKEEPER_LISTENER, ZOOKEEPER_PEER_LISTENER]:
             raise ValueError(f"node {key} is missing its ZooKeeper listeners")
         nodes.append(
@@ -805,7 +809,7 @@ def _listener(data: Any) -> Endpoint:
     return Endpoint(str(data["name"]), str(data["host"]), _port(data["port"]), told)
 
 
-def _usual_listeners(broker_port: int | None, controller_port: int | None) -> tuple[Endpoint, ...]:
+def _default_listeners(broker_port: int | None, controller_port: int | None) -> tuple[Endpoint, ...]:
     """Build a node's default listeners. For these listeners, ``cluster.json`` stores only the ports."""
     plans = plan_listeners({})
     ports = ((plans.main, broker_port), (plans.controller, controller_port))
@@ -825,7 +829,7 @@ def remember_plan(data_dir: Path, cluster: ClusterPlan) -> None:
             entry["broker_port"] = asked_for[0]
         if node.controller_port is not None:
             entry["controller_port"] = node.controller_port
-        if node.listeners != _usual_listeners(node.broker_port, node.controller_port):
+        if node.listeners != _default_listeners(node.broker_port, node.controller_port):
             entry["listeners"] = [asdict(listener) for listener in node.listeners]
         if node.has_joined:
             entry["has_joined"] = True

@@ -157,7 +157,7 @@ def _with_port(plans: Sequence[Endpoint], port: int) -> list[Endpoint]:
         return [plan.moved_to(0) for plan in plans]
     main, *others = sorted(plans, key=lambda plan: (_preference(plan), plan.port != port))
     for other in others:
-        if other.port == port and _share_a_host(main.host, other.host):
+        if other.port == port and _hosts_overlap(main.host, other.host):
             raise HostError(
                 translatable(
                     "Listener {listener} cannot use port {port} because listener {other} already uses it. Choose another port."
@@ -166,7 +166,7 @@ def _with_port(plans: Sequence[Endpoint], port: int) -> list[Endpoint]:
     return [main.moved_to(port), *others]
 
 
-def _share_a_host(host: str, other: str) -> bool:
+def _hosts_overlap(host: str, other: str) -> bool:
     return host == other or is_wildcard(host) or is_wildcard(other)
 
 
@@ -255,7 +255,7 @@ def configured_listeners(config: Mapping[str, str]) -> tuple[list[Named], list[N
     if len(controllers) > 1:
         names = " and ".join(listener.name for listener in controllers)
         raise refusal(config, LISTENERS, f"{names} are controller listeners, but KafkaLab supports only one: remove the others")
-    _check_apart(config, named)
+    _check_no_conflicts(config, named)
     return brokers, controllers
 
 
@@ -278,12 +278,12 @@ def protocols_of(config: Mapping[str, str], brokers: Sequence[Named], controller
     return found
 
 
-def _check_apart(config: Mapping[str, str], named: Sequence[Named]) -> None:
+def _check_no_conflicts(config: Mapping[str, str], named: Sequence[Named]) -> None:
     for i, listener in enumerate(named):
         for other in named[:i]:
             if listener.name == other.name:
                 raise refusal(config, LISTENERS, f"two listeners are named {listener.name}: listener names must be unique")
-            if listener.port and listener.port == other.port and _share_a_host(listener.host, other.host):
+            if listener.port and listener.port == other.port and _hosts_overlap(listener.host, other.host):
                 raise refusal(
                     config, LISTENERS, f"{other.name} and {listener.name} both use port {listener.port}: each listener needs its own port"
                 )

@@ -26,7 +26,7 @@ def reach_of(cluster: ClusterPlan, protocols: Mapping[str, str] = MappingProxyTy
             name=name,
             host=listeners[0].host,
             bootstrap_servers=",".join(address_text(*listener.advertised) for listener in listeners if listener.advertised is not None),
-            is_wide=_is_wide(listeners[0].host),
+            is_wide=_is_exposed(listeners[0].host),
             serves_this_machine=listeners[0].serves_this_machine,
             protocol=protocols.get(name, PLAINTEXT),
         )
@@ -46,14 +46,14 @@ def warning_of_reach(cluster: ClusterPlan, protocols: Mapping[str, str] = Mappin
             is_chosen = is_wildcard(reach.host) and reach.bootstrap_servers.startswith(f"{network_address()}:")
             said.append(f"{reach.name} listens on {where} and {told}{' (change this with --advertised-host)' if is_chosen else ''}")
     quorum = [node.controller_listener for node in cluster.controllers if node.controller_listener is not None]
-    if quorum and _is_wide(quorum[0].host) and protocols.get(quorum[0].name, PLAINTEXT) == PLAINTEXT:
+    if quorum and _is_exposed(quorum[0].host) and protocols.get(quorum[0].name, PLAINTEXT) == PLAINTEXT:
         said.append("controllers listen there too" if said else f"controllers listen on {quorum[0].host}")
-    if cluster.zookeepers and _is_wide(host := cluster.zookeepers[0].listeners[0].host):
+    if cluster.zookeepers and _is_exposed(host := cluster.zookeepers[0].listeners[0].host):
         said.append(f"ZooKeeper listens on {'all addresses of this machine' if is_wildcard(host) else host}")
     return f"Other machines can connect without authentication or encryption: {'; '.join(said)}." if said else ""
 
 
-def _is_wide(host: str) -> bool:
+def _is_exposed(host: str) -> bool:
     with suppress(OSError):
         return not all(is_loopback(address) for address in bind_addresses(host))
     return True

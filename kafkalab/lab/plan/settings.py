@@ -156,7 +156,7 @@ def settings_in(
         what = (
             "ignored configs that KafkaLab does not support" if zookeeper_keys else "ignored configs that Kafka 4 brokers do not recognize"
         )
-        _log.warning("%s: %s: %s%s", path, what, ", ".join(map(_with_proposal, sorted(unknown))), more)
+        _log.warning("%s: %s: %s%s", path, what, ", ".join(map(_with_suggestion, sorted(unknown))), more)
     for key, value, line_number in settings.values():
         if key not in replaced and not is_provider_setting(key) and not has_variable(value):
             _check(path, key, value, line_number, is_kraft=not zookeeper_keys)
@@ -174,7 +174,7 @@ def _check(path: Path, key: str, value: str, line_number: int, *, is_kraft: bool
         _log.warning("%s, line %d: %s: %s", path, line_number, key if definition_of(key).is_sensitive else f"{key} is {value}", hint)
 
 
-def _with_proposal(key: str) -> str:
+def _with_suggestion(key: str) -> str:
     near = nearest_names(key, likeness_min=TYPO_SIMILARITY_MIN)
     shown = key if len(key) <= KEY_SHOWN_MAX else f"{key[:KEY_SHOWN_MAX]}…"
     # The file may not be a properties file at all, so escape control characters before they reach the terminal.

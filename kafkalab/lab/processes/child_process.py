@@ -48,7 +48,7 @@ class ChildProcess:
             [sys.executable, "-P", "-m", "kafkalab.lab.processes.child_main", module],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
-            stderr=_standard_error(),
+            stderr=_child_stderr(),
             env=python_environment(),
             # Start a new session so that Ctrl+C reaches only the parent, which then shuts down its children gracefully.
             start_new_session=sys.platform != "win32",
@@ -142,7 +142,7 @@ class ChildProcess:
             while (frame := read_frame(self._process.stdout)) is not None:
                 kind, value = frame
                 if kind == "answer":
-                    self._take_answer(value)
+                    self._on_response(value)
                 else:
                     on_message(kind, value)
         except Exception:
@@ -165,7 +165,7 @@ class ChildProcess:
             for answer in self._answers.values():
                 answer.set_exception(ChildEnded(self._end))
 
-    def _take_answer(self, answer: RemoteAnswer) -> None:
+    def _on_response(self, answer: RemoteAnswer) -> None:
         with self._lock:
             waiting = self._answers.pop(answer.number)
         if answer.error is None:
@@ -195,7 +195,7 @@ def python_environment() -> dict[str, str]:
     return {**environment, "PYTHONPATH": os.pathsep.join(part for part in parts if part)}
 
 
-def _standard_error() -> int | None:
+def _child_stderr() -> int | None:
     """Return the ``stderr`` argument that makes a child process write to this process's current stderr.
 
     On Windows, the child would otherwise inherit the original stderr handle, which does not exist if the app was launched from the desktop.

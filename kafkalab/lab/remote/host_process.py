@@ -106,9 +106,9 @@ class HostProcess:
 
     def _after_call(self, name: str) -> None:
         if name in CHANGES_NODES:
-            self._tell_facts()
+            self._send_host_info()
 
-    def _tell_facts(self) -> None:
+    def _send_host_info(self) -> None:
         host = self._host
         if host is None or not host.node_ids:
             return

@@ -67,7 +67,7 @@ class RemoteClusterHost(ClusterProxy):
         self._started = False
         self._closing = threading.Event()
         self._child = process if process is not None else start_host_process()
-        self._child.listen(self._take, self._ended)
+        self._child.listen(self._on_message, self._ended)
         try:
             self.forward("open", options)
             self._known_nodes = tuple(options.node_roles())
@@ -211,7 +211,7 @@ class RemoteClusterHost(ClusterProxy):
             raise HostError(translatable("The cluster has not been started."))
         return self._facts
 
-    def _take(self, kind: str, value: Any) -> None:
+    def _on_message(self, kind: str, value: Any) -> None:
         if kind == "telemetry":
             events, levels, dropped = value
             for event in events:

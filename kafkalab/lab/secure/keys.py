@@ -46,7 +46,7 @@ class Keys:
         if entry is None or not isinstance(entry.key, EllipticCurvePrivateKey) or not Authority(entry).is_current(entry):
             if (folder / AUTHORITY_FILE).exists():
                 _log.warning("%s is missing, damaged or about to expire. Clients must trust the new %s.", path, AUTHORITY_FILE)
-            _keep_foreign(path, entry)
+            _back_up_user_key(path, entry)
             # Give each CA a unique name. A client that is set up with another cluster's CA then reports an unknown CA, rather than a bad
             # signature.
             entry = Authority.create(f"{_AUTHORITY_NAME} {secrets.token_hex(4)}").entry
@@ -62,7 +62,7 @@ class Keys:
         try:
             if entry is None or not self._authority.is_current(entry, hosts):
                 stored, entry = entry, self._authority.issue(login.user, hosts)
-                _keep_foreign(login.key_file, stored)
+                _back_up_user_key(login.key_file, stored)
         except UnicodeError as e:
             raise HostError(
                 translatable("Cannot create a certificate for {hosts}: one of the host names is invalid.").format(
@@ -85,7 +85,7 @@ def _stored(path: Path) -> KeyEntry | None:
         return None
 
 
-def _keep_foreign(path: Path, entry: KeyEntry | None) -> None:
+def _back_up_user_key(path: Path, entry: KeyEntry | None) -> None:
     """Rename an existing key file before a new key is written, because the file may be the only copy of the user's key.
 
     Keys issued by KafkaLab are not backed up.

@@ -130,7 +130,7 @@ class SecuritySetup:
             _extend(settings, "sasl.enabled.mechanisms", ",", _MECHANISMS)
             _extend(settings, "super.users", ";", [f"User:{ADMIN}"])
         if settings.get(AUTHORIZER):
-            _warn_of_odd_principals(given.get("super.users", ""))
+            _warn_invalid_principals(given.get("super.users", ""))
             _extend(settings, "super.users", ";", [f"User:{NODE_USER}"])
         return settings
 
@@ -196,7 +196,7 @@ def _check_stores(listeners: ListenerPlans, settings: Mapping[str, str]) -> None
                 raise listener.named_in(e) from None
 
 
-def _warn_of_odd_principals(super_users: str) -> None:
+def _warn_invalid_principals(super_users: str) -> None:
     for name in filter(None, map(str.strip, super_users.split(";"))):
         if not name.startswith(f"{USER}:") or name.count(f"{USER}:") > 1:
             _log.warning("super.users: %r matches no user. Use User:NAME, and separate entries with semicolons.", name)

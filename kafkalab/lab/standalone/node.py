@@ -221,10 +221,10 @@ def _listeners(
         address = (told or {}).get(listener.name) or as_voter or (listener.host, listener.port)
         endpoints.append(replace(planned(listener, {listener.name: address}), name=CONTROLLER_LISTENER))
     protocols = {CONTROLLER_LISTENER: protocol_map(settings).get(alias, PLAINTEXT)}
-    return _on_ports(endpoints), protocols | protocols_of(settings, brokers, controllers, secure=False)
+    return _with_free_ports(endpoints), protocols | protocols_of(settings, brokers, controllers, secure=False)
 
 
-def _on_ports(endpoints: Sequence[Endpoint]) -> tuple[Endpoint, ...]:
+def _with_free_ports(endpoints: Sequence[Endpoint]) -> tuple[Endpoint, ...]:
     """Return the listeners with each port 0 replaced by a free port."""
     taken = {endpoint.port for endpoint in endpoints}
     placed = []

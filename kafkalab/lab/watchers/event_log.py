@@ -54,7 +54,7 @@ class EventLog:
 
     def write(self, event: Event) -> None:
         """Log an event."""
-        if self._repeats_contact(event):
+        if self._repeats_connection_state(event):
             return
         topic = getattr(event, "topic", "")
         is_routine = topic.startswith(OWN_TOPIC_PREFIX) or (self.is_cluster_stopping and isinstance(event, PartitionChanged))
@@ -73,9 +73,9 @@ class EventLog:
         if timer is not None:
             timer.cancel()
             timer.join()
-        self._tell_left_out()
+        self._log_suppressed()
 
-    def _repeats_contact(self, event: Event) -> bool:
+    def _repeats_connection_state(self, event: Event) -> bool:
         """Whether an event reports a connection state that is already known. Every poll of an external cluster emits a connection event,
         but only state changes are logged.
         """
@@ -99,14 +99,14 @@ class EventLog:
                 return True
             self._left_out[kind, level] += 1
             if self._timer is None:
-                timer = threading.Timer(self._burst_ends_s - now_s, self._tell_left_out)
+                timer = threading.Timer(self._burst_ends_s - now_s, self._log_suppressed)
                 timer.name, timer.daemon = "kafkalab-log", True
                 with suppress(RuntimeError):  # If a new thread cannot be started, try again on the next event.
                     timer.start()
                     self._timer = timer
             return False
 
-    def _tell_left_out(self) -> None:
+    def _log_suppressed(self) -> None:
         with self._lock:
             left_out, self._left_out = self._left_out, Counter()
             self._timer = None

@@ -40,7 +40,7 @@ class LedgerWatch:
         self._stopping = threading.Event()
         self._thread = threading.Thread(target=self._run, name="kafkalab-ledger", daemon=True)
         self._ledger: Ledger | None = None
-        hub.on_tally = self._take
+        hub.on_tally = self._enqueue_report
 
     def start(self) -> None:
         """Called when the cluster starts."""
@@ -76,7 +76,7 @@ class LedgerWatch:
                 self._settle().clear()
                 self._settle()
 
-    def _take(self, report: NodeReport) -> None:
+    def _enqueue_report(self, report: NodeReport) -> None:
         self._reports.append(report)
         self._has_news.set()
 

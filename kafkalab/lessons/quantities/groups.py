@@ -74,15 +74,15 @@ def lag(facts: Facts, group: str, place: str) -> Value:
 _DELIVERIES: Final = ("held", "holders", *DeliveryCounts._fields)
 
 
-def _check_figure(_group: str, _place: str, figure: str) -> None:
+def _check_metric(_group: str, _place: str, figure: str) -> None:
     if figure not in _DELIVERIES:
         raise unknown_word(figure, _DELIVERIES)
 
 
-@quantity("deliveries", "GROUP PLACE FIGURE", check=_check_figure)
+@quantity("deliveries", "GROUP PLACE FIGURE", check=_check_metric)
 def deliveries(facts: Facts, group: str, place: str, figure: str) -> Value:
     """A delivery metric of a share group. Partition leaders report these metrics while the group's members are fetching."""
-    _check_figure(group, place, figure)
+    _check_metric(group, place, figure)
     levels = (
         facts.view.get(InFlightKey(partition.leader, group, partition.topic, partition.partition))
         for partition in partitions_at(facts, place)

@@ -12,19 +12,19 @@ def _ledger(facts: Facts, topic: str) -> LedgerLevel:
     return level if level is not None else LedgerLevel()
 
 
-def _add_count_of_producers(kind: str) -> None:
+def _add_producer_count(kind: str) -> None:
     @quantity(kind.replace("_", "-"), "TOPIC [CLIENT]")
     def count(facts: Facts, topic: str, client: str | None = None) -> Value:
         return sum(getattr(counts, kind) for counts in _ledger(facts, topic).producers if client in (None, counts.client_id))
 
 
-def _add_count_of_groups(kind: str) -> None:
+def _add_group_count(kind: str) -> None:
     @quantity(kind.replace("_", "-"), "TOPIC [GROUP]")
     def count(facts: Facts, topic: str, group: str | None = None) -> Value:
         return sum(getattr(counts, kind) for counts in _ledger(facts, topic).groups if group in (None, counts.group))
 
 
 for _kind in ("acknowledged", *PRODUCER_KINDS):
-    _add_count_of_producers(_kind)
+    _add_producer_count(_kind)
 for _kind in GROUP_KINDS:
-    _add_count_of_groups(_kind)
+    _add_group_count(_kind)

@@ -40,12 +40,12 @@ def program_state(facts: Facts, name: str) -> Value:
     return None if (found := facts.programs.get(name)) is None else found.state.name.lower()
 
 
-def _check_figure(_name: str, figure: str) -> None:
+def _check_metric(_name: str, figure: str) -> None:
     if figure not in _FIGURES:
         raise unknown_word(figure, _FIGURES)
 
 
-@quantity("program", "NAME FIGURE", check=_check_figure)
+@quantity("program", "NAME FIGURE", check=_check_metric)
 def program(facts: Facts, name: str, figure: str) -> Value:
     """A metric from a built-in client's latest run, or None while the client is waiting to restart."""
     found = facts.programs.get(name)

@@ -42,22 +42,22 @@ class Quantity:
         takes_rest = "…" in "".join(self.parameters)
         needed = sum(not parameter.startswith("[") for parameter in self.parameters)
         if len(words) < needed or (len(words) > len(self.parameters) and not takes_rest):
-            raise self._misused()
+            raise self._usage_error()
         kinds = [parameter.strip("[]") for parameter in self.parameters]
         return [self._read(kinds[min(at, len(kinds) - 1)], word) for at, word in enumerate(words)]
 
     def _read(self, kind: str, word: str) -> object:
         if kind in ("NODE", "NUMBER"):
             if not _NUMBER.fullmatch(word):
-                raise self._misused()
+                raise self._usage_error()
             return int(word)
         if kind == "PARTITION":
             if (partition := partition_named(word)) is None:
-                raise self._misused()
+                raise self._usage_error()
             return partition
         return word
 
-    def _misused(self) -> ValueError:
+    def _usage_error(self) -> ValueError:
         return ValueError(translatable("Expected syntax: {usage}").format(usage=self.usage))
 
 

@@ -53,7 +53,7 @@ _SHOWN_ONLY: Final = translatable(
 )
 
 
-class _KeepingRawBytes(Format):
+class _RawBytesFormat(Format):
     """A format wrapper for kcat's JSON output. Binary data in that output is imported as raw bytes, in the same way as base64 content."""
 
     def __init__(self, chosen: Format) -> None:
@@ -96,7 +96,7 @@ class RecordFile:
         :raises FormatError: at the first invalid entry or the first record that the topic would reject. The message gives the line number.
         """
         survey, limits, last = self.survey, limits or Limits(), None
-        self._decide(lambda: progress(0))
+        self._detect_layout(lambda: progress(0))
         with closing(self._read()) as records:
             for last, record in records:
                 try:
@@ -114,10 +114,10 @@ class RecordFile:
             raise FormatError(translatable("{name} has no records.").format(name=self.options.path.name))
         if limits.topic and limits.batch_bytes_max is None:
             survey.notes.append(translatable("The topic configs cannot be read, so record sizes are not checked."))
-        self._sum_up(last)
+        self._summarize(last)
 
     def records(self) -> Records:
-        self._decide(lambda: None)
+        self._detect_layout(lambda: None)
         with closing(self._read()) as records:
             for _, record in records:
                 yield record
@@ -143,15 +143,15 @@ class RecordFile:
         if self._stamp != (status.st_size, status.st_mtime_ns):
             raise FormatError(translatable("{name} has changed since it was checked. Reload the file.").format(name=self.options.path.name))
 
-    def _decide(self, tick: Callable[[], None]) -> None:
+    def _detect_layout(self, tick: Callable[[], None]) -> None:
         if self._is_decided:
             return
         survey, is_open = self.survey, self.options.layout is RowLayout.AUTO
         with self._opened() as reader:
-            entries = self._watched(reader.entries(), tick)
+            entries = self._inspect_entries(reader.entries(), tick)
             if reader.has_raw_bytes:
-                self.formats = {part: _KeepingRawBytes(chosen) for part, chosen in self.formats.items()}
-                self._header_format = _KeepingRawBytes(TEXT)
+                self.formats = {part: _RawBytesFormat(chosen) for part, chosen in self.formats.items()}
+                self._header_format = _RawBytesFormat(TEXT)
             if (table := reader.table) is not None:
                 survey.delimiter, survey.header_row = table.delimiter, table.header_row
                 survey.doubts += table.doubts
@@ -174,7 +174,7 @@ class RecordFile:
             )
         self._is_decided = True
 
-    def _watched(self, entries: Iterable[Entry], tick: Callable[[], None]) -> Iterator[Entry]:
+    def _inspect_entries(self, entries: Iterable[Entry], tick: Callable[[], None]) -> Iterator[Entry]:
         """Yield the file's entries unchanged. Along the way, detect which tool exported the file and whether the newest entry
         comes first.
         """
@@ -236,7 +236,7 @@ class RecordFile:
         )
 
     def _read_cells(self, fields: dict[str, Any], line: int) -> None:
-        self._notice_converted(fields, ("key", "value"), line)
+        self._flag_converted_cells(fields, ("key", "value"), line)
         # Only KafkaLab's own exports use cell escaping. They are also the only files that distinguish an empty key or value from null.
         if "value_encoding" in fields:
             fields |= {name: formulas.unescape(fields[name]) for name in ("key", "value", "headers") if name in fields}
@@ -248,7 +248,7 @@ class RecordFile:
     def _value(self, entry: Entry) -> NewRecord:
         written, is_table = entry.data, self.survey.is_table
         if is_table:
-            self._notice_converted(written, written, entry.line)
+            self._flag_converted_cells(written, written, entry.line)
             entry = Entry(entry.line, written, self._cells.as_json(entry.line, written))
         key = None
         if name := self.options.key_field:
@@ -258,7 +258,7 @@ class RecordFile:
         try:
             return NewRecord(key, self.formats["value"].encode(entry.as_value()))
         except FormatError:
-            if is_table and (columns := self._wanted_as_text(written)):
+            if is_table and (columns := self._string_columns(written)):
                 text = translatable(
                     "The schema expects strings where the row has numbers or booleans. Import these columns as text: {names}."
                 )
@@ -266,7 +266,7 @@ class RecordFile:
                 raise FileRefusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
             raise
 
-    def _wanted_as_text(self, row: dict[str, str]) -> list[str]:
+    def _string_columns(self, row: dict[str, str]) -> list[str]:
         """Return the columns that look like numbers or booleans but must be strings according to the schema.
 
         Return an empty list if the row does not match the schema even when those columns are read as strings.
@@ -296,15 +296,15 @@ class RecordFile:
         if len(lines := self._lines[reason]) <= _LISTED_MAX:
             lines.append(line)
 
-    def _notice_converted(self, row: dict[str, str], columns: Iterable[str], line: int) -> None:
+    def _flag_converted_cells(self, row: dict[str, str], columns: Iterable[str], line: int) -> None:
         if converted := [column for column in columns if spreadsheets.looks_converted(row.get(column, ""))]:
             self.survey.doubtful_columns.update(converted)
             self._mark(Matter.ROUNDED_NUMBERS, line)
 
-    def _sum_up(self, last: Entry) -> None:
+    def _summarize(self, last: Entry) -> None:
         survey = self.survey
         if survey.ignored_fields:
-            text = translatable("These fields are ignored: {names}.").format(names=_listed(sorted(survey.ignored_fields)))
+            text = translatable("These fields are ignored: {names}.").format(names=_format_list(sorted(survey.ignored_fields)))
             if self.options.layout is RowLayout.AUTO:
                 survey.doubts.append((Matter.LAYOUT, text))
             else:
@@ -313,7 +313,7 @@ class RecordFile:
             unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
             if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
                 text = translatable("These text columns were not found in the table: {names}.")
-                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_listed([brief(name, 30) for name in sorted(unknown)]))))
+                survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_format_list([brief(name, 30) for name in sorted(unknown)]))))
         for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)
             if index < _LISTED_MAX:
@@ -327,12 +327,12 @@ class RecordFile:
             survey.doubts.append((Matter.TOTAL_ROW, text.format(line=last.line)))
         for reason, lines in self._lines.items():
             if isinstance(reason, Matter):
-                survey.doubts.append((reason, _DOUBTS_OF_LINES[reason].format(lines=_listed(lines))))
+                survey.doubts.append((reason, _DOUBTS_OF_LINES[reason].format(lines=_format_list(lines))))
             else:
-                survey.notes.append(reason.format(lines=_listed(lines)))
+                survey.notes.append(reason.format(lines=_format_list(lines)))
         if len(self._topics) > 1:
             survey.notes.append(
-                translatable("The file contains records from several topics: {names}.").format(names=_listed(sorted(self._topics)))
+                translatable("The file contains records from several topics: {names}.").format(names=_format_list(sorted(self._topics)))
             )
         if self._is_sorted_first:
             survey.notes.append(_REORDERED)
@@ -349,5 +349,5 @@ def _offset(entry: Entry) -> int:
     return offset if isinstance(offset, int) else 0
 
 
-def _listed(things: list[Any]) -> str:
+def _format_list(things: list[Any]) -> str:
     return ", ".join(map(str, things[:_LISTED_MAX])) + (", …" if len(things) > _LISTED_MAX else "")

@@ -79,28 +79,28 @@ def restore(origin: Origin, written: Mapping[str, Any], fields: dict[str, Any], 
     fields.setdefault("value", None)
     if origin is Origin.KCAT:
         if "key_error" in written or "payload_error" in written:
-            raise _lost(origin)
+            raise _incomplete_export_error(origin)
         for part in ("key", "value"):
             if f"{part}_schema_id" in written and part not in encoded:
-                raise _decoded(origin, "Avro")
+                raise _already_decoded_error(origin, "Avro")
         return False
     if "value_size" in written or written.get("exceededFields"):
-        raise _lost(origin)
+        raise _incomplete_export_error(origin)
     is_rewritten = origin is Origin.CONSOLE and _unwrap_console(fields, encoded)
     # These tools decode everything as UTF-8 and replace invalid bytes with U+FFFD.
     if "\ufffd" in write_json([fields.get("key"), fields["value"], fields.get("headers")]):
-        raise _lost(origin)
+        raise _incomplete_export_error(origin)
     return is_rewritten
 
 
-def _lost(origin: Origin) -> FormatError:
+def _incomplete_export_error(origin: Origin) -> FormatError:
     if origin is Origin.CONSOLE:
         return FormatError(translatable("Redpanda Console did not export all bytes of this record. Export it with “Include raw data”."))
     message = translatable("{program} did not export all bytes of this record. Export the topic with kafkalab export.")
     return FormatError(message.format(program=origin))
 
 
-def _decoded(origin: Origin, encoding: str) -> FormatError:
+def _already_decoded_error(origin: Origin, encoding: str) -> FormatError:
     message = translatable(
         "{program} exported this record in decoded form (originally {encoding}). Choose a format to re-encode it, or export the raw "
         "bytes instead."
@@ -150,17 +150,17 @@ def _console_content(wrapper: Mapping[str, Any], *, is_encoded: bool) -> tuple[A
         with suppress(ValueError, OverflowError):
             return int(str(payload)).to_bytes(int(size)).hex(), "hex", True
     if encoding in ("binary", "uint") or "payload" not in wrapper or (size and payload == ""):
-        raise _lost(Origin.CONSOLE)
+        raise _incomplete_export_error(Origin.CONSOLE)
     as_json = write_json(payload, compact=True)
     if encoding not in _CONSOLE_TEXT:
         if not is_encoded:
-            raise _decoded(Origin.CONSOLE, str(encoding))
+            raise _already_decoded_error(Origin.CONSOLE, str(encoding))
         return as_json, "", True
     # The original was either the bare text or a quoted JSON string. The recorded size distinguishes the two.
     spellings = [payload, as_json] if isinstance(payload, str) else [as_json]
     exact = next((text for text in spellings if not size or _size(text) == size), None)
     if exact is None and isinstance(payload, str):
-        raise _lost(Origin.CONSOLE)
+        raise _incomplete_export_error(Origin.CONSOLE)
     return as_json if exact is None else exact, "", exact is not None
 
 

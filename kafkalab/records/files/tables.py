@@ -195,7 +195,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     if given_names:
         # If the user supplies column names, the file is assumed to have no header. If the first row still looks like a header, let the user
         # decide.
-        if _record_header([first]) or _is_surely_header(first, sample[1:]):
+        if _record_header([first]) or _is_clearly_header(first, sample[1:]):
             message = translatable("Line {line} is read as data, but looks like a header: “{cells}”.")
             table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
         return None
@@ -203,7 +203,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
     below = [row for row in sample if row.line > header.line and row.cells != header.cells]
     if header is not first:
         message = translatable("Line {line} is used as the header: “{cells}”. The lines above it are skipped.")
-    elif _record_header([header]) or _is_surely_header(header, below):
+    elif _record_header([header]) or _is_clearly_header(header, below):
         return header
     elif _looks_like_data(header, below):
         message = translatable("Line {line} looks like data, so the table is read without a header: “{cells}”.")
@@ -251,7 +251,7 @@ def _looks_like_data(header: _Row, below: Sequence[_Row]) -> bool:
     return any(_DATA.fullmatch(name) or shape(name) in map(shape, cells) for name, cells in _columns(header, below))
 
 
-def _is_surely_header(header: _Row, below: Sequence[_Row]) -> bool:
+def _is_clearly_header(header: _Row, below: Sequence[_Row]) -> bool:
     """Whether a row is clearly a header. This is true if one of its cells is a common column name, or is a word with number-like values
     below it.
     """

@@ -102,14 +102,14 @@ class AvroSchema(Schema):
 def from_file(path: Path) -> Schema:
     """Load a schema file. Undefined types are looked up in the ``.avsc`` files in its directory and subdirectories."""
     where_looked = translatable("The type was not found in any .avsc file in the schema's directory or its subdirectories.")
-    return AvroSchema(file_text(path), lambda: _neighbours(path), where_looked)
+    return AvroSchema(file_text(path), lambda: _nearby_schemas(path), where_looked)
 
 
 def from_registry(text: str, references: Mapping[str, str]) -> Schema:
     return AvroSchema(text, references.values)
 
 
-def _neighbours(path: Path) -> Iterator[str]:
+def _nearby_schemas(path: Path) -> Iterator[str]:
     """Yield the other schemas in a schema file's directory tree, nearest first. The search is limited, because the tree may be an entire
     home directory.
     """

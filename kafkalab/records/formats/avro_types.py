@@ -233,7 +233,7 @@ class _Floating(_Scalar):
         return self._shown(source.take(self._layout.size))
 
     def write(self, data: Any, path: str, sink: Sink) -> None:
-        content = self._stored(data)
+        content = self._pack(data)
         if content is None:
             raise self._mismatch(data, path)
         sink.put(content)
@@ -242,10 +242,10 @@ class _Floating(_Scalar):
         return 0.0
 
     def would_round(self, data: Any) -> bool:
-        content = self._stored(data) if isinstance(data, int | Decimal) else None
+        content = self._pack(data) if isinstance(data, int | Decimal) else None
         return content is not None and Decimal(repr(self._shown(content))) != data
 
-    def _stored(self, data: Any) -> bytes | None:
+    def _pack(self, data: Any) -> bytes | None:
         if isinstance(data, float) or data in ("NaN", "Infinity", "-Infinity"):
             return self._layout.pack(float(data))
         if type(data) is int or isinstance(data, Decimal):

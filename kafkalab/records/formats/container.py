@@ -123,7 +123,7 @@ def _decompressed(codec: str, block: bytes, bytes_max: int) -> bytes:
             case "zstandard":
                 return decompress(Codec.ZSTD, block, bytes_max=bytes_max)
             case "bzip2" | "xz":
-                return _by_cramjam(cramjam.xz if codec == "xz" else cramjam.bzip2, block, bytes_max)
+                return _decompress_with_cramjam(cramjam.xz if codec == "xz" else cramjam.bzip2, block, bytes_max)
     except LargeRecords:
         raise unpacks_too_large() from None
     except ApiError:
@@ -131,7 +131,7 @@ def _decompressed(codec: str, block: bytes, bytes_max: int) -> bytes:
     raise FormatError(translatable("The Avro container is compressed with {codec}, which is not supported.").format(codec=brief(codec, 40)))
 
 
-def _by_cramjam(codec: Any, block: bytes, bytes_max: int) -> bytes:
+def _decompress_with_cramjam(codec: Any, block: bytes, bytes_max: int) -> bytes:
     """Decompress a block with cramjam, because the bundled Python has no lzma module.
 
     A fixed-size, memory-mapped buffer limits the output size. The unused part of the buffer takes no physical memory.

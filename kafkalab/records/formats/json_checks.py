@@ -105,7 +105,7 @@ def _keyword(keyword: str, validator: Any, rule: Any, data: Any, schema: Any) ->
     library_keyword = check.documents.draft_of(schema).VALIDATORS.get(keyword)
     if library_keyword is None:
         return iter(())
-    if isinstance(data, _Survey) and keyword not in _REFERENCES:
+    if isinstance(data, _EvaluationTracker) and keyword not in _REFERENCES:
         data.note(keyword, validator, rule, schema)
         return iter(())
     # Stop at the first validation error. To collect all errors, the library would have to explore every non-matching branch of a recursive
@@ -186,7 +186,7 @@ def _additional_properties(validator: Any, rule: Any, data: Any, schema: Any) ->
 
 def _unevaluated(keyword: str, kind: type, validator: Any, rule: Any, data: Any, schema: Any) -> Errors:
     if isinstance(data, kind):
-        survey = _Survey(data)
+        survey = _EvaluationTracker(data)
         for sibling, siblings_rule in schema.items():
             if sibling != keyword:
                 list(_keyword(sibling, validator, siblings_rule, survey, schema))
@@ -203,7 +203,7 @@ def _check_others(validator: Any, rule: Any, data: Any, places: Iterable[str | i
 
 
 @dataclass(slots=True)
-class _Survey:
+class _EvaluationTracker:
     """Stands in for an object or array during validation, and records which members the schema evaluates."""
 
     data: Any

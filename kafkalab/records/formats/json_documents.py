@@ -49,14 +49,14 @@ class Documents:
         self._drafts = dict(drafts)
         self.root = document
         # Schema registries default to draft 7.
-        resource = _adopted(document, jsonschema.Draft7Validator, self._drafts)
+        resource = _record_drafts(document, jsonschema.Draft7Validator, self._drafts)
         self.draft = self._drafts.get(id(document), (None, jsonschema.Draft7Validator))[1]
         own = document.get("$id", document.get("id")) if isinstance(document, dict) else None
         self.address: str = (isinstance(own, str) and (resource.id() or "").partition("#")[0]) or address
 
         @cache
         def retrieve(uri: str) -> Resource[Any]:
-            return _adopted(fetch(uri, self.address), self.draft, self._drafts)
+            return _record_drafts(fetch(uri, self.address), self.draft, self._drafts)
 
         registry: Registry[Any] = Registry(retrieve=retrieve)  # type: ignore[call-arg]
         self._registry: Registry[Any] = registry.combine(known).with_resource(self.address, resource)
@@ -79,7 +79,7 @@ class Documents:
         return keywords
 
 
-def _adopted(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:
+def _record_drafts(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]) -> Resource[Any]:
     """Record the JSON Schema draft of each object, keyed by ``id()``. The object is kept alive so that its id cannot be reused."""
     places = [(document, default)]
     for schema, draft in places:
@@ -98,5 +98,5 @@ def _adopted(document: Any, default: Draft, drafts: dict[int, tuple[Any, Draft]]
 @cache
 def meta_schemas() -> tuple[Registry[Any], dict[int, tuple[Any, Draft]]]:
     drafts: dict[int, tuple[Any, Draft]] = {}
-    copies = [(uri, _adopted(deepcopy(META_SCHEMAS.contents(uri)), jsonschema.Draft7Validator, drafts)) for uri in META_SCHEMAS]
+    copies = [(uri, _record_drafts(deepcopy(META_SCHEMAS.contents(uri)), jsonschema.Draft7Validator, drafts)) for uri in META_SCHEMAS]
     return Registry().with_resources(copies).crawl(), drafts

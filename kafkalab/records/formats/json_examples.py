@@ -91,7 +91,7 @@ class _Finder:
             names = frozenset(id(part.schema) for part in rules if not part.schema.keys().isdisjoint(("properties", "items")))
             if names and names in within:
                 continue  # Avoid infinite recursion in a recursive schema.
-            for value in self._proposals(rules, (*within, names), variant):
+            for value in self._candidates(rules, (*within, names), variant):
                 self._check.tick()
                 is_small = len(json_beginning(value, EXAMPLE_CHARACTERS_MAX + 1, indent=2)) <= EXAMPLE_CHARACTERS_MAX
                 if is_small and all(self._check.violation(value, *part) is None for part in parts):
@@ -128,7 +128,7 @@ class _Finder:
             chosen = [self._inner(part, inner) for inner in chain(*picked)]
             yield from self._alternatives(rest + chosen, _Rules((*rules, _Part(schema, part.resolver))))
 
-    def _proposals(self, rules: _Rules, within: tuple[frozenset[int], ...], variant: int) -> Iterator[Any]:
+    def _candidates(self, rules: _Rules, within: tuple[frozenset[int], ...], variant: int) -> Iterator[Any]:
         yield from rules.all("const")
         yield from (default for default in rules.all("default") if default not in (None, [], {}))
         yield from chain.from_iterable(listed for listed in rules.all("examples") if isinstance(listed, list))
@@ -170,7 +170,8 @@ class _Finder:
         def with_names(names: list[str]) -> dict[str, Any]:
             for name in names:
                 needed = chain.from_iterable(
-                    dependency.get("required", ()) if isinstance(dependency, dict) else dependency or () for dependency in _at(needs, name)
+                    dependency.get("required", ()) if isinstance(dependency, dict) else dependency or ()
+                    for dependency in _subschemas_for(needs, name)
                 )
                 names += [other for other in needed if other not in names]
                 if name not in found:
@@ -180,7 +181,7 @@ class _Finder:
         least = with_names([name for name in known if name in required])
         if not required <= least.keys():
             return
-        for name in chain(known, self._further_names(rules)) if rules.all("minProperties") else ():
+        for name in chain(known, self._additional_names(rules)) if rules.all("minProperties") else ():
             if len(least) >= rules.largest("minProperties"):
                 break
             least |= with_names([name])
@@ -196,11 +197,11 @@ class _Finder:
         parts = []
         for part in rules:
             schemas = [inner for pattern, inner in part.schema.get("patternProperties", {}).items() if self._check.matches(pattern, name)]
-            schemas += _at([part.schema.get("properties", {})], name)
+            schemas += _subschemas_for([part.schema.get("properties", {})], name)
             parts += [self._inner(part, inner) for inner in schemas or [part.schema.get("additionalProperties", True)]]
         return parts
 
-    def _further_names(self, rules: _Rules) -> Iterator[str]:
+    def _additional_names(self, rules: _Rules) -> Iterator[str]:
         naming = [self._inner(part, part.schema["propertyNames"]) for part in rules if "propertyNames" in part.schema]
         for variant in range(rules.largest("minProperties") + _TRIES):
             for pattern in [*chain(*rules.all("patternProperties")), f"field{variant + 1}"]:
@@ -236,7 +237,7 @@ class _Finder:
         return parts
 
 
-def _at(mappings: list[dict[str, Any]], name: str) -> list[Any]:
+def _subschemas_for(mappings: list[dict[str, Any]], name: str) -> list[Any]:
     return [mapping[name] for mapping in mappings if name in mapping and mapping[name] is not True]
 
 

@@ -38,14 +38,14 @@ def matches(pattern: str, text: str, timeout_s: float) -> bool:
     :raises TimeoutError: when the timeout expires.
     :raises FormatError: when the pattern is not a valid regular expression.
     """
-    linear = _linear(pattern)
+    linear = _compile_linear(pattern)
     if linear is not None and linear.programsize * len(text) <= LINEAR_STEPS_MAX:
         return linear.search(text.encode(errors="replace")) is not None
-    return _backtracking(pattern).search(text, timeout=timeout_s, concurrent=True) is not None
+    return _compile_backtracking(pattern).search(text, timeout=timeout_s, concurrent=True) is not None
 
 
 @lru_cache(maxsize=256)
-def _linear(pattern: str) -> Any:
+def _compile_linear(pattern: str) -> Any:
     """Compile a pattern with RE2, which matches in linear time but has no timeout.
 
     Returns None if the pattern uses syntax that RE2 does not support, such as lookaround or backreferences.
@@ -59,10 +59,10 @@ def _linear(pattern: str) -> Any:
 
 
 @lru_cache(maxsize=256)
-def _backtracking(pattern: str) -> Any:
+def _compile_backtracking(pattern: str) -> Any:
     import regex
 
-    if len(pattern) > REPETITIONS_MAX or _unrolled(pattern) > REPETITIONS_MAX:
+    if len(pattern) > REPETITIONS_MAX or _unrolled_size(pattern) > REPETITIONS_MAX:
         raise TimeoutError
     try:
         return regex.compile(pattern)
@@ -72,11 +72,11 @@ def _backtracking(pattern: str) -> Any:
         ) from None
 
 
-def _unrolled(pattern: str) -> int:
+def _unrolled_size(pattern: str) -> int:
     """Return a pattern's size after expanding its required repetitions. The ``regex`` module performs this expansion with no timeout."""
     sizes = [0]
     for token in _TOKEN.finditer(pattern):
-        if _opens(token["atom"]):
+        if _opens_group(token["atom"]):
             sizes.append(0)
         else:
             size = sizes.pop() if token["atom"] == ")" and len(sizes) > 1 else 1
@@ -84,7 +84,7 @@ def _unrolled(pattern: str) -> int:
     return sum(sizes)
 
 
-def _opens(atom: str) -> bool:
+def _opens_group(atom: str) -> bool:
     return atom.startswith("(") and not atom.endswith(")")
 
 
@@ -127,7 +127,7 @@ class _TextGenerator:
                 break
             if atom == "|":
                 alternatives.append("")
-            elif _opens(atom):
+            elif _opens_group(atom):
                 alternatives[-1] += self._bracketed(atom)
             elif re.fullmatch(r"\\[1-9]", atom):
                 alternatives[-1] += "".join(self._captured[int(atom[1]) - 1 :][:1])

@@ -47,7 +47,7 @@ class JsonSchema(Schema):
             document = _document(text)
         except FormatError as error:
             raise invalid_schema(self.title, error) from None
-        with self._explaining():
+        with self._translating_errors():
             self.documents = documents = Documents(document, address, lambda uri, base: _document(source_of(_relative(uri, base))))
             # If the schema itself is too large or too deeply nested to check, assume that it is valid.
             with suppress(TimeoutError, RecursionError):
@@ -71,14 +71,14 @@ class JsonSchema(Schema):
 
     def example(self, message: str) -> Any:
         for is_full in (True, False):
-            with self._explaining(), suppress(TimeoutError, RecursionError, *[Unresolvable] * is_full):
+            with self._translating_errors(), suppress(TimeoutError, RecursionError, *[Unresolvable] * is_full):
                 for example in examples_of(Check(self.documents, EXAMPLE_S), is_full=is_full):
                     return example
         raise no_example()
 
     def _check(self, data: Any, allowance_s: float) -> None:
         try:
-            with self._explaining():
+            with self._translating_errors():
                 violation = Check(self.documents, allowance_s).violation(data, self.documents.root, self._resolver)
         except TimeoutError:
             self._reading_s = CHECK_AFTER_TIMEOUT_S
@@ -88,7 +88,7 @@ class JsonSchema(Schema):
             raise FormatError(message.format(field=brief(violation.json_path), reason=explained(violation)))
 
     @contextmanager
-    def _explaining(self) -> Iterator[None]:
+    def _translating_errors(self) -> Iterator[None]:
         """Convert library exceptions caused by an invalid schema into readable errors. For example, a misplaced list in a schema can cause
         an AttributeError.
         """
@@ -127,24 +127,24 @@ def from_registry(text: str, references: Mapping[str, str]) -> JsonSchema:
         """Return the text of a referenced schema. The registry supplies each schema under a name, but a ``$ref`` may use a relative path or
         the schema's ``$id`` instead.
         """
-        wanted = _steps(name)
+        wanted = _path_segments(name)
         for known, source in references.items():
-            if _steps(known) == wanted:
+            if _path_segments(known) == wanted:
                 return source
         for source in references.values():
             document = _document(source)
-            if isinstance(document, dict) and _steps(str(document.get("$id", document.get("id")))) == wanted:
+            if isinstance(document, dict) and _path_segments(str(document.get("$id", document.get("id")))) == wanted:
                 return source
         for length in range(len(wanted), 0, -1):
             for known, source in references.items():
-                if _steps(known)[-length:] == wanted[-length:]:
+                if _path_segments(known)[-length:] == wanted[-length:]:
                     return source
         raise KeyError(name)
 
     return JsonSchema(text, "file:///schema", source_of)
 
 
-def _steps(name: str) -> list[str]:
+def _path_segments(name: str) -> list[str]:
     return [step for step in unquote(name.partition("#")[0]).split("/") if step not in ("", ".", "..")]
 
 

@@ -85,12 +85,12 @@ def _has_names(value: Any) -> bool:
 
 
 def _decoded(unpacked: Any) -> Decoded:
-    shower = _Shower()
+    shower = _JsonConverter()
     data = shower.shown(unpacked, 0)
     return Decoded(data, write_json(data), _CHOICE if shower.is_json else HEX.choice, "MessagePack", shower.problem)
 
 
-class _Shower:
+class _JsonConverter:
     def __init__(self) -> None:
         self.is_json = True
         """Whether the MessagePack data was converted to JSON without loss. If not, the JSON cannot be edited."""
@@ -114,7 +114,7 @@ class _Shower:
         if value is None or isinstance(value, int) or (isinstance(value, float) and math.isfinite(value)):
             return value
         self.is_json = False
-        return _beyond_json(value)
+        return _convert_non_json(value)
 
     def _map(self, pairs: list[tuple[Any, Any]]) -> Any:
         if all(isinstance(key, str | int) for key, _ in pairs):
@@ -126,7 +126,7 @@ class _Shower:
         return [{"key": key, "value": item} for key, item in pairs]
 
 
-def _beyond_json(value: Any) -> Any:
+def _convert_non_json(value: Any) -> Any:
     if isinstance(value, float):
         return write_json(value)
     if isinstance(value, bytes):

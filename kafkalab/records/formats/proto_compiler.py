@@ -63,7 +63,7 @@ Finder = Callable[[str], str | None]
 """Returns the source of a ``.proto`` file, given its import name."""
 
 
-class _Refusal(Exception):
+class _ProtocError(Exception):
     """Raised when protoc reports an error. The message is protoc's full output."""
 
 
@@ -89,11 +89,11 @@ def compile_source(name: str, source: str, find: Finder) -> Compiled:
     if not files.missing:
         try:
             return Compiled(_descriptors(files.copies(is_bare=False)), (), is_complete=True)
-        except _Refusal:
+        except _ProtocError:
             pass  # Retry leniently: registries ignore invalid options and services, and allow transitive imports.
     try:
         return Compiled(_descriptors(files.copies(is_bare=True)), files.missing, is_complete=False)
-    except _Refusal as refusal:
+    except _ProtocError as refusal:
         raise files.explained(str(refusal)) from None
 
 
@@ -192,7 +192,7 @@ def _google_type(name: str) -> str | None:
 def _descriptors(sources: tuple[str, ...]) -> Sequence[FileDescriptorProto]:
     compiled = _compiled(sources)
     if isinstance(compiled, str):
-        raise _Refusal(compiled)
+        raise _ProtocError(compiled)
     files = FileDescriptorSet.FromString(compiled).file
     for file in files:
         for _, _, message in messages_in("", file.message_type):

@@ -153,7 +153,7 @@ class JsonConverter:
     def _message(self, message: Any, path: str) -> Any:
         self._depth += 1
         self._count(1 + len(message.DESCRIPTOR.fields))
-        data = self._special(message, path) if message.DESCRIPTOR.full_name in _SPECIAL else self._members(message, path)
+        data = self._well_known_type(message, path) if message.DESCRIPTOR.full_name in _SPECIAL else self._members(message, path)
         self._depth -= 1
         return data
 
@@ -193,7 +193,7 @@ class JsonConverter:
                 return shown_float(value, is_single=field.cpp_type == Field.CPPTYPE_FLOAT)
         return value
 
-    def _special(self, message: Any, path: str) -> Any:
+    def _well_known_type(self, message: Any, path: str) -> Any:
         name, fields = message.DESCRIPTOR.full_name, message.DESCRIPTOR.fields_by_name
         if name == _ANY:
             return self._any(message, path)
@@ -244,10 +244,10 @@ def shown_float(value: float, *, is_single: bool) -> float | str:
         return "NaN" if math.isnan(value) else "Infinity" if value > 0 else "-Infinity"
     if not is_single:
         return value
-    return next(short for digits in range(6, 18) if _single(short := float(f"{value:.{digits}g}")) == value)
+    return next(short for digits in range(6, 18) if _to_float32(short := float(f"{value:.{digits}g}")) == value)
 
 
-def _single(value: float) -> float:
+def _to_float32(value: float) -> float:
     try:
         return float(_FLOAT.unpack(_FLOAT.pack(value))[0])
     except OverflowError:
@@ -282,7 +282,7 @@ class Filler:
         elif name in _AS_TEXT and not isinstance(data, dict):
             _set_from_text(message, data, path)
         elif not isinstance(data, dict):
-            raise _expected(path, translatable("a JSON object with the fields of {name}").format(name=name))
+            raise _expected_error(path, translatable("a JSON object with the fields of {name}").format(name=name))
         elif name == _ANY:
             self._any(message, data, path)
         else:
@@ -297,28 +297,28 @@ class Filler:
             if content is None and (field.is_repeated or kind is None or kind.full_name not in (_VALUE, _NULL)):
                 continue
             if (other := given.setdefault((field.containing_oneof or field).full_name, name)) != name:
-                raise _only_one(path, other, name)
+                raise _oneof_error(path, other, name)
             self._field(message, field, content, f"{path}.{name}")
 
     def _field(self, message: Any, field: Any, data: Any, path: str) -> None:
         target = _content(message, field)
         if _is_map(field):
             if not isinstance(data, dict):
-                raise _expected(path, translatable("a JSON object"))
+                raise _expected_error(path, translatable("a JSON object"))
             of_keys, of_values = (field.message_type.fields_by_name[name] for name in ("key", "value"))
             spellings: dict[Any, str] = {}
             for name, item in data.items():
                 place = f"{path}.{name}"
                 key = _scalar({"true": True, "false": False}.get(name) if of_keys.type == Field.TYPE_BOOL else name, of_keys, place)
                 if (other := spellings.setdefault(key, name)) != name:
-                    raise _only_one(path, other, name)
+                    raise _oneof_error(path, other, name)
                 if of_values.message_type:
                     self._message(target[key], item, place)
                 else:
                     target[key] = _scalar(item, of_values, place)
         elif field.is_repeated:
             if not isinstance(data, list):
-                raise _expected(path, translatable("a JSON array"))
+                raise _expected_error(path, translatable("a JSON array"))
             for index, item in enumerate(data):
                 if field.message_type:
                     self._message(target.add(), item, f"{path}[{index}]")
@@ -342,16 +342,16 @@ class Filler:
         elif (inner := self._types(name)) is None:
             raise FormatError(translatable("The type {name} is not defined.").format(name=brief(name, 80)))
         elif name in _SPECIAL and members.keys() != {"value"}:
-            raise _expected(path, translatable("a JSON object with the fields of {name}").format(name='"@type", "value"'))
+            raise _expected_error(path, translatable("a JSON object with the fields of {name}").format(name='"@type", "value"'))
         else:
             message.value = self.record(inner, members["value"] if name in _SPECIAL else members, path)
 
 
-def _expected(path: str, what: str) -> FormatError:
+def _expected_error(path: str, what: str) -> FormatError:
     return FormatError(translatable("The field {field} must be {reason}.").format(field=brief(path), reason=what))
 
 
-def _only_one(path: str, first: str, second: str) -> FormatError:
+def _oneof_error(path: str, first: str, second: str) -> FormatError:
     text = translatable("{field} can have only one of {first} and {second}.")
     return FormatError(text.format(field=brief(path), first=brief(first), second=brief(second)))
 
@@ -389,27 +389,29 @@ def _set_from_text(message: Any, data: Any, path: str) -> None:
         else:
             raise ValueError(data)
     except (ValueError, OverflowError):
-        raise _expected(path, translatable('a string such as "{example}"').format(example=_AS_TEXT[message.DESCRIPTOR.full_name])) from None
+        raise _expected_error(
+            path, translatable('a string such as "{example}"').format(example=_AS_TEXT[message.DESCRIPTOR.full_name])
+        ) from None
 
 
 def _scalar(data: Any, field: Any, path: str) -> Any:
     if field.type == Field.TYPE_BOOL:
         if isinstance(data, bool):
             return data
-        raise _expected(path, translatable("true or false"))
+        raise _expected_error(path, translatable("true or false"))
     if field.type == Field.TYPE_STRING:
         if isinstance(data, str) and not re.search("[\ud800-\udfff]", data):
             return data
-        raise _expected(path, translatable("a quoted string of valid Unicode characters"))
+        raise _expected_error(path, translatable("a quoted string of valid Unicode characters"))
     if field.type == Field.TYPE_BYTES:
         return _bytes(data, path)
     if field.type == Field.TYPE_ENUM:
         return _enum(data, field, path)
     if field.cpp_type not in _RANGES:
         return _float(data, field, path)
-    if (whole := _whole(data, field)) is None:
+    if (whole := _integer(data, field)) is None:
         low, high = _RANGES[field.cpp_type]
-        raise _expected(path, translatable("a whole number from {low} to {high}").format(low=low, high=high))
+        raise _expected_error(path, translatable("a whole number from {low} to {high}").format(low=low, high=high))
     return whole
 
 
@@ -419,7 +421,7 @@ def _exact(data: Any) -> Decimal | None:
     return Decimal(data) if is_number else None
 
 
-def _whole(data: Any, field: Any) -> int | None:
+def _integer(data: Any, field: Any) -> int | None:
     number, (low, high) = _exact(data), _RANGES[field.cpp_type]
     return int(number) if number is not None and low <= number <= high and int(number) == number else None
 
@@ -431,10 +433,10 @@ def _float(data: Any, field: Any, path: str) -> float:
         return _NOT_FINITE[data]
     is_single = field.cpp_type == Field.CPPTYPE_FLOAT
     if (number := _exact(data)) is not None:
-        value = _single(float(number)) if is_single else float(number)
+        value = _to_float32(float(number)) if is_single else float(number)
         if math.isfinite(value) and bool(value) == bool(number):
             return value
-    raise _expected(path, translatable("a number within the range of a {type}").format(type="float" if is_single else "double"))
+    raise _expected_error(path, translatable("a number within the range of a {type}").format(type="float" if is_single else "double"))
 
 
 def _bytes(data: Any, path: str) -> bytes:
@@ -444,7 +446,7 @@ def _bytes(data: Any, path: str) -> bytes:
             return base64.b64decode(letters + "=" * (-len(letters) % 4), validate=True)
         except ValueError:
             pass
-    raise _expected(path, translatable('bytes in base64, like "aGk="'))
+    raise _expected_error(path, translatable('bytes in base64, like "aGk="'))
 
 
 def _enum(data: Any, field: Any, path: str) -> int:
@@ -453,7 +455,7 @@ def _enum(data: Any, field: Any, path: str) -> int:
         return 0
     if isinstance(data, str) and data.isascii() and data in enum.values_by_name:
         return int(enum.values_by_name[data].number)
-    number = _whole(data, field)
+    number = _integer(data, field)
     if number is None or (enum.is_closed and number not in enum.values_by_number):
-        raise _expected(path, translatable("one of {names}").format(names=brief(", ".join(enum.values_by_name))))
+        raise _expected_error(path, translatable("one of {names}").format(names=brief(", ".join(enum.values_by_name))))
     return number

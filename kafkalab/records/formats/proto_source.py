@@ -71,7 +71,7 @@ class ProtoSource:
 
         If ``is_bare`` is True, services are removed, as are any options meant for other tools. All imports are also made public.
         """
-        changes = self._tools_parts(files) if is_bare else {}
+        changes = self._tokens_to_remove(files) if is_bare else {}
         listed = set()
         for name, modifier, first, last in self._imports:
             changes |= dict.fromkeys(range(first, last + 1), "")
@@ -101,7 +101,7 @@ class ProtoSource:
             return None
         return _Import("".join(token[1:-1] for token in self._tokens[start:last]), modifier, first, last)
 
-    def _after_braces(self, opening: int) -> int:
+    def _skip_braces(self, opening: int) -> int:
         """Return the index of the token after the matching closing brace, or an index past the end if the brace is unmatched."""
         depth = 0
         for place in range(opening, len(self._tokens)):
@@ -110,7 +110,7 @@ class ProtoSource:
                 return place + 1
         return len(self._tokens) + 1
 
-    def _after_option(self, at: int) -> int:
+    def _skip_option(self, at: int) -> int:
         """Return the index of the token after ``name = value``. If the option is malformed, return the index of the first unexpected
         token.
         """
@@ -123,7 +123,7 @@ class ProtoSource:
             return at
         at += 2 if self._token(at + 1) in ("-", "+") else 1
         if self._token(at) == "{":
-            return self._after_braces(at)
+            return self._skip_braces(at)
         if not self._token(at).startswith(_QUOTES):
             # The sign of an exponent is a separate token.
             return at + (3 if self._token(at + 1) in ("-", "+") else 1)
@@ -131,7 +131,7 @@ class ProtoSource:
             at += 1
         return at
 
-    def _tools_parts(self, files: Mapping[str, str]) -> dict[int, str]:
+    def _tokens_to_remove(self, files: Mapping[str, str]) -> dict[int, str]:
         """Select the tokens to remove: services, irrelevant options, and extensions that may depend on a missing import.
 
         Returns a mapping from each token index to an empty replacement string.
@@ -143,10 +143,10 @@ class ProtoSource:
             token, end = self._tokens[at], at + 1
             is_statement = self._token(at - 1) in _BEFORE_STATEMENT
             if is_statement and (token == "service" or (token == "extend" and lacks_imports)) and self._token(at + 2) == "{":
-                end = self._after_braces(at + 2)
+                end = self._skip_braces(at + 2)
                 dropped += range(at, end) if end <= len(self._tokens) else ()
             elif is_statement and token == "option":
-                end = self._after_option(at + 1)
+                end = self._skip_option(at + 1)
                 if self._token(end) == ";" and not _DECIDING_OPTION.fullmatch(self._token(at + 1)):
                     dropped += range(at, end + 1)
             elif token == "[":
@@ -161,7 +161,7 @@ class ProtoSource:
         is_any_kept, end = False, opening
         while end == opening or self._token(end) == ",":
             first = end + 1
-            end = self._after_option(first)
+            end = self._skip_option(first)
             is_kept = _DECIDING_OPTION.fullmatch(self._token(first)) is not None
             if first > opening + 1 and not (is_kept and is_any_kept):
                 idle.append(first - 1)

@@ -147,12 +147,12 @@ def from_file(path: Path) -> Schema:
         roots = [file for name, file in reversed(described.items()) if not _GOOGLE_FILE.fullmatch(name)]
         return ProtobufSchema(_pool_of_descriptors(described), roots)
     files = _compiled_file(path)
-    return ProtobufSchema(_TypePool(files), _roots(files), _Neighbours(path.parent).new)
+    return ProtobufSchema(_TypePool(files), _roots(files), _NearbyFiles(path.parent).new)
 
 
 def from_registry(text: str, references: Mapping[str, str]) -> Schema:
-    if (root := _in_base64(text)) is not None:
-        described = {name: file for name, other in references.items() if (file := _in_base64(other)) is not None}
+    if (root := _parse_base64_descriptor(text)) is not None:
+        described = {name: file for name, other in references.items() if (file := _parse_base64_descriptor(other)) is not None}
         return ProtobufSchema(_pool_of_descriptors({**described, root.name: root}), [root])
     files = compile_schema("schema", text, references.get)
     return ProtobufSchema(_TypePool(files), _roots(files))
@@ -182,7 +182,7 @@ def _roots(files: Sequence[FileDescriptorProto]) -> list[FileDescriptorProto]:
     return [file for name in passed_on for file in files if file.name == name and not _GOOGLE_FILE.fullmatch(name)]
 
 
-class _Neighbours:
+class _NearbyFiles:
     """The other ``.proto`` files in a schema's directory tree. They are searched for the types of ``Any`` fields, because a schema does not
     import those types.
     """
@@ -238,7 +238,7 @@ def _descriptor_set(content: bytes) -> dict[str, FileDescriptorProto]:
         return {}
 
 
-def _in_base64(text: str) -> FileDescriptorProto | None:
+def _parse_base64_descriptor(text: str) -> FileDescriptorProto | None:
     """Parse a base64-encoded descriptor. Confluent's Python, Go and .NET clients register schemas in this form, and some registries return
     them unchanged.
     """

@@ -36,7 +36,7 @@ class ProtobufFieldsFormat(_ReadOnlyFormat):
         frame = frame_of(content)
         if frame is None:
             return proto_fields.decode(content)
-        return _labelled(proto_fields.decode(_after_position(frame, frame.payload(content))), frame)
+        return _labelled(proto_fields.decode(_strip_message_indexes(frame, frame.payload(content))), frame)
 
 
 class ContainerFormat(_ReadOnlyFormat):
@@ -66,7 +66,7 @@ def recognise(content: bytes) -> Decoded:
         if content.startswith(CONTAINER_MAGIC):
             return CONTAINER.decode(content)
         if (frame := frame_of(content)) and frame.is_likely:
-            return _behind(frame, frame.payload(content)) or guessed._replace(problem=needs_schema_file(frame))
+            return _decode_framed_payload(frame, frame.payload(content)) or guessed._replace(problem=needs_schema_file(frame))
     except FormatError as error:
         return guessed._replace(problem=str(error))
     if content[0] in _MAP_OR_ARRAY:
@@ -83,18 +83,18 @@ def needs_schema_file(frame: Frame) -> str:
     return text.format(framing=frame.framing.value, id=frame.schema)
 
 
-def _behind(frame: Frame, payload: bytes) -> Decoded | None:
+def _decode_framed_payload(frame: Frame, payload: bytes) -> Decoded | None:
     """Decode the payload that follows a schema registry header. Only JSON and Protobuf are supported, because they can be displayed without
     a schema.
     """
     if frame.framing is Framing.SINGLE_OBJECT:
         return None
     guessed = guess(payload)
-    found = guessed if guessed.choice.kind is FormatKind.JSON else proto_fields.recognise(_after_position(frame, payload))
+    found = guessed if guessed.choice.kind is FormatKind.JSON else proto_fields.recognise(_strip_message_indexes(frame, payload))
     return found and _labelled(found, frame)
 
 
-def _after_position(frame: Frame, payload: bytes) -> bytes:
+def _strip_message_indexes(frame: Frame, payload: bytes) -> bytes:
     """Strip the Protobuf message indexes, provided that each index is encoded in a single byte."""
     if frame.framing is Framing.GLUE:
         return payload[1:]

@@ -89,7 +89,7 @@ class Chunk:
                 break
             next_offset, timestamp_ms, standing = base_offset + last_delta + 1, max_timestamp_ms, plain
             if count <= last_delta:
-                self._note_holes(position)
+                self._record_gaps(position)
             if attributes & (TRANSACTIONAL_BIT | CONTROL_BIT):
                 while coming_aborts and coming_aborts[-1][0] < next_offset:
                     aborting.add(coming_aborts.pop()[1])
@@ -229,7 +229,7 @@ class Chunk:
         offset = header.base_offset + offset_delta
         return ListedRecord(self._topic, self._partition, offset, timestamp_ms, key, value, headers, header, standing)
 
-    def _note_holes(self, position: int) -> None:
+    def _record_gaps(self, position: int) -> None:
         header = read_header(self._data, position)
         try:
             payload = bytes(records_payload(self._data, position, header)) if header.record_count else b""

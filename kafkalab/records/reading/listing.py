@@ -85,7 +85,7 @@ class Listing:
 
     def _run(self) -> None:
         try:
-            with open_logs(self._query, self._closed, self._note_wait) as logs:
+            with open_logs(self._query, self._closed, self._set_wait_reason) as logs:
                 self._read(logs)
         except Cancelled:
             pass
@@ -175,7 +175,7 @@ class Listing:
         self._left_out += scan.total - passed
         self._unfollowed = {partition: NO_LEADER for partition in ranges if partition not in news} | scan.problems
 
-    def _note_wait(self, reason: str) -> None:
+    def _set_wait_reason(self, reason: str) -> None:
         if reason != self._waiting_for:
             self._waiting_for = reason
             self._report()

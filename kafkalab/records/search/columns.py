@@ -77,17 +77,17 @@ class Columns:
 
     @cached_property
     def _layout(self) -> list[Sequence[int]]:
-        """Return the field positions and sizes of all records. The result has one sequence for each value that :func:`_lay_out` returns."""
+        """Return the field positions and sizes of all records, as one sequence for each value that :func:`_locate_fields` returns."""
         payload, starts, _ = self.located
         if len(starts) < ARRAY_RECORDS_MIN:
-            return list(zip(*[_lay_out(payload, at, read_varint) for at in starts], strict=True)) or [()] * 6
+            return list(zip(*[_locate_fields(payload, at, read_varint) for at in starts], strict=True)) or [()] * 6
         # Imported lazily, because NumPy takes a tenth of a second to load and most filters do not need it.
         from kafkalab.records.search.varint_arrays import numbers, read_varints
 
-        return [column.data for column in _lay_out(payload, numbers(starts), read_varints)]
+        return [column.data for column in _locate_fields(payload, numbers(starts), read_varints)]
 
 
-def _lay_out(payload: bytes, at: Any, read: Callable[[bytes, Any, int], tuple[Any, Any]]) -> tuple[Any, ...]:
+def _locate_fields(payload: bytes, at: Any, read: Callable[[bytes, Any, int], tuple[Any, Any]]) -> tuple[Any, ...]:
     """Locate the fields of a record. Returns the start and end positions of the key and the value, their combined size, and the start
     position of the headers.
 

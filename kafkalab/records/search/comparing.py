@@ -56,7 +56,7 @@ class Literal:
         if not (self._is_equality and node.is_quoted):
             self._limits += _times(node.text, self.number, now_ms)
         self.is_text = not self._limits
-        if self.is_text and not self._is_equality and not node.is_quoted and _begins_like_a_number(node.text):
+        if self.is_text and not self._is_equality and not node.is_quoted and _starts_like_number(node.text):
             message = translatable(
                 "“{text}” is neither a number nor a time. Use a value such as 1000.5, -2h or 2026-03-01T13:50, or add quotes to "
                 "compare strings."
@@ -88,7 +88,7 @@ class Literal:
         if self.is_text and self._is_quoted:
             return True
         may_be_text = self.is_text or (self._is_quoted and self.number is not None)
-        return may_be_text and number_in(data) is None and _moment(data) is None
+        return may_be_text and number_in(data) is None and _parse_timestamp(data) is None
 
 
 def text_of(data: Any) -> str:
@@ -107,7 +107,7 @@ def number_in(data: Any) -> int | Decimal | None:
     return Decimal(repr(data)) if isinstance(data, float) and data == data else None
 
 
-def _begins_like_a_number(text: str) -> bool:
+def _starts_like_number(text: str) -> bool:
     return text[0].isdigit() or text[0] in "-+−.," or unicodedata.category(text[0]) == "Sc" or re.match("now[-+]", text) is not None
 
 
@@ -116,17 +116,17 @@ def _times(text: str, number: int | Decimal | None, now_ms: int) -> list[tuple[M
     duration or a point in time.
     """
     if number is not None:
-        limits: list[tuple[Measure, int | Decimal | None]] = [(_moment, _epoch(number))]
+        limits: list[tuple[Measure, int | Decimal | None]] = [(_parse_timestamp, _epoch(number))]
     else:
-        moment = _moment(f"{text}-01" if re.fullmatch(r"\d{4}-\d\d", text) else text)
+        moment = _parse_timestamp(f"{text}-01" if re.fullmatch(r"\d{4}-\d\d", text) else text)
         if moment is None:
             with suppress(TimeError):
                 moment = parse_time(text, now_ms) * _NS_PER_MS
-        limits = [(_time_of_day, _time_of_day(text)), (_duration, _duration(text)), (_moment, moment)]
+        limits = [(_time_of_day, _time_of_day(text)), (_duration, _duration(text)), (_parse_timestamp, moment)]
     return [(measure, limit) for measure, limit in limits if limit is not None]
 
 
-def _moment(data: Any) -> int | None:
+def _parse_timestamp(data: Any) -> int | None:
     """Parse a date, date-time or Unix timestamp to epoch nanoseconds. As in filters, a value without a time zone is in local time."""
     if (number := number_in(data)) is not None:
         return _epoch(number)

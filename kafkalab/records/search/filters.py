@@ -87,11 +87,11 @@ def _compile(node: Comparison | Junction, fields: Fields, now_ms: int) -> Filter
     screen = made.screen if can_sieve or root in (*NUMBERS, "transaction") else None
     sieve = made.sieve if can_sieve else None
     if sieve is not None and root in ("key", "value") and node.field != root:
-        sieve = _also_in_binary(sieve, re.findall(r"\.([\w-]+)", node.field))
+        sieve = _with_binary_formats(sieve, re.findall(r"\.([\w-]+)", node.field))
     return Filter(made.test, sieve, tuple((root, mark) for _, mark in made.marks), screen)
 
 
-def _also_in_binary(sieve: Sieve, names: list[str]) -> Sieve | None:
+def _with_binary_formats(sieve: Sieve, names: list[str]) -> Sieve | None:
     """Extend the raw byte scan for a JSON field, so that it also finds possible matches in auto-detected binary formats. A filter can refer
     to fields in those formats too.
     """
@@ -152,10 +152,10 @@ def _contains(field: str, text: str, fields: Fields) -> Filter:
         sieve = sieves.any_text(needles | binary | ({piece} - {b""}))
     else:
         # Leave numbers out of the raw byte scan, because the record may store them in a different notation or in binary.
-        sieve = _word_sieve(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
+        sieve = _word_prefilter(re.sub(r"\b[0-9a-fA-F]+\b", " ", text))
     made = _on_contents(field, fits, fields)
     screen = None if made.screen is None else screens.of_text(field or "value", text.encode(errors="replace"), made.screen)
-    return made._replace(sieve=sieve, screen=screen, marks=_marking("(?i)" + _escaped(text[:200])))
+    return made._replace(sieve=sieve, screen=screen, marks=_highlight_patterns("(?i)" + _escaped(text[:200])))
 
 
 def _matches(field: str, expression: str, fields: Fields) -> Filter:
@@ -191,8 +191,8 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
         sieve = sieves.either([sieves.exactly(form) for form in forms])
         made = _on_contents(node.field, forms.__contains__, fields)._replace(sieve=sieve)
         if _may_show_binary(text):
-            made = _on_contents(node.field, lambda content: content in forms or _shows_as(content, text), fields)
-        return made._replace(marks=_marking(_escaped(text[:200])))
+            made = _on_contents(node.field, lambda content: content in forms or _decodes_to(content, text), fields)
+        return made._replace(marks=_highlight_patterns(_escaped(text[:200])))
 
     literal = Literal(node, holds, now_ms)
     fits_one = literal.fits
@@ -202,11 +202,11 @@ def _ordered(node: Comparison, fields: Fields, now_ms: int) -> Filter:
 
     root, _, name = node.field.rpartition(".")
     is_member = bool(root) and not root.startswith("headers") and MEMBERS_ONLY.fullmatch(name) is not None
-    marks = _marking(rf'"{_escaped(name)}": ?("[^"]*"|[^,\]}}]*)' if is_member else _escaped(text[:200]))
+    marks = _highlight_patterns(rf'"{_escaped(name)}": ?("[^"]*"|[^,\]}}]*)' if is_member else _escaped(text[:200]))
     made = _on_data(node.field, fits, fields)._replace(marks=marks)
     if literal.number is not None:
         return made._replace(sieve=sieves.json_number(name, holds, literal.number) if is_member and name.isascii() else None)
-    return made._replace(sieve=_word_sieve(text) if node.operator == "=" and literal.is_text else None)
+    return made._replace(sieve=_word_prefilter(text) if node.operator == "=" and literal.is_text else None)
 
 
 def _may_show_binary(text: str) -> bool:
@@ -217,7 +217,7 @@ def _may_show_binary(text: str) -> bool:
         return False
 
 
-def _shows_as(content: bytes | None, text: str) -> bool:
+def _decodes_to(content: bytes | None, text: str) -> bool:
     return content is not None and not content.startswith((b"{", b"[")) and recognise(content).text == text
 
 
@@ -238,7 +238,7 @@ def _is_whole(field: str) -> bool:
     return field in ("", "key", "value", "headers")
 
 
-def _word_sieve(text: str) -> Sieve:
+def _word_prefilter(text: str) -> Sieve:
     """Build a raw byte scan that searches for text inside JSON. The scan looks only for the longest word in the text, because JSON writers
     differ in their spacing and in how they escape punctuation.
     """
@@ -273,7 +273,7 @@ def _escaped(text: str) -> str:
     return re.sub(r"[\\.+*?()|\[\]{}^$]", r"\\\g<0>", text)
 
 
-def _marking(expression: str) -> tuple[tuple[str, Any], ...]:
+def _highlight_patterns(expression: str) -> tuple[tuple[str, Any], ...]:
     return (("", _regular_expression(expression)),)
 
 

@@ -74,14 +74,14 @@ def of_number(field: str, holds: Order, limit: int | Decimal) -> Screen:
         # leave it at -1.
         if all(0 <= header.max_timestamp < limit for header, _ in columns.batches):
             return HOLDS if holds(0, limit) else FAILS
-        return _decided(map(holds, columns.timestamps(), repeat(limit)))
+        return _verdict_from_flags(map(holds, columns.timestamps(), repeat(limit)))
 
     by_field: dict[str, Screen] = {
         "partition": lambda columns: HOLDS if holds(columns.partition, limit) else FAILS,
         "producer": of_batch(lambda batch: holds(batch.header.producer_id, limit)),
         "offset": lambda columns: _by_batch(columns, list(map(by_offsets, columns.batches))),
         "timestamp": by_timestamps,
-        "size": lambda columns: _decided(map(holds, columns.sizes(), repeat(limit))),
+        "size": lambda columns: _verdict_from_flags(map(holds, columns.sizes(), repeat(limit))),
     }
     return by_field[field]
 
@@ -92,7 +92,7 @@ def of_contents(field: str, fits: Callable[[bytes | None], bool]) -> Screen | No
     """
     if not field:
         return any_of([of_contents("value", fits), of_contents("key", fits), of_contents("headers", fits)])
-    return (lambda columns: _decided(map(fits, columns.contents(field)))) if field in ("key", "value") else None
+    return (lambda columns: _verdict_from_flags(map(fits, columns.contents(field)))) if field in ("key", "value") else None
 
 
 def of_text(side: str, text: bytes, otherwise: Screen) -> Screen:
@@ -135,8 +135,9 @@ def of_member(side: str, names: Sequence[str], fits: Callable[[Any], bool]) -> S
         for name in names[1:]:
             found = [member.get(name) if type(member) is dict else None for member in found]
         by_text = {text: fits(text) for text in {member for member in found if type(member) is str}}
-        return _without(
-            _decided([by_text[member] if type(member) is str else member is not UNREAD and fits(member) for member in found]), unknown
+        return _without_unknown(
+            _verdict_from_flags([by_text[member] if type(member) is str else member is not UNREAD and fits(member) for member in found]),
+            unknown,
         )
 
     return screen
@@ -167,7 +168,7 @@ def unless_framed(screen: Screen, sides: Iterable[str]) -> Screen:
             framed |= _mask(
                 [schema_id_of(content) is not None if content and not content[0] else False for content in columns.contents(side)]
             )
-        return _without(screen(columns), framed)
+        return _without_unknown(screen(columns), framed)
 
     return guarded
 
@@ -202,10 +203,10 @@ def _mask(flags: Iterable[int]) -> int:
     return int.from_bytes(packed, "little") if 0 in packed else ALL
 
 
-def _decided(flags: Iterable[bool]) -> Verdict:
+def _verdict_from_flags(flags: Iterable[bool]) -> Verdict:
     holds = _mask(flags)
     return holds, ~holds
 
 
-def _without(verdict: Verdict, unknown: int) -> Verdict:
+def _without_unknown(verdict: Verdict, unknown: int) -> Verdict:
     return verdict[0] & ~unknown, verdict[1] & ~unknown

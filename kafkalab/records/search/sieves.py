@@ -45,11 +45,14 @@ def spellings(text: str) -> set[bytes]:
 def any_text(needles: Iterable[bytes]) -> Sieve:
     """Build a raw byte scan that finds any of the given byte strings, ignoring ASCII case."""
     return either(
-        [exactly(needle) if needle == needle.upper() else _in_any_case(needle) for needle in {needle.lower() for needle in needles}]
+        [
+            exactly(needle) if needle == needle.upper() else _case_insensitive_sieve(needle)
+            for needle in {needle.lower() for needle in needles}
+        ]
     )
 
 
-def _in_any_case(needle: bytes) -> Sieve:
+def _case_insensitive_sieve(needle: bytes) -> Sieve:
     options = re2.Options()
     options.encoding = re2.Options.Encoding.LATIN1
     options.literal = True

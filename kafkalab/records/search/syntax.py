@@ -82,7 +82,7 @@ def parse(text: str) -> Comparison | Junction:
             return _node(_parser().parse(text), 0)
         except UnexpectedInput as error:
             if has_comparison:
-                raise FilterError(_mistake(text, error)) from None
+                raise FilterError(_syntax_error_message(text, error)) from None
     return Comparison("", ":", text)
 
 
@@ -127,7 +127,7 @@ def _parser() -> Lark:
     return Lark(_GRAMMAR, start="any_of", parser="lalr")
 
 
-def _mistake(text: str, error: Any) -> str:
+def _syntax_error_message(text: str, error: Any) -> str:
     if getattr(getattr(error, "token", None), "type", "") == "$END":
         return translatable("The filter is incomplete. Add the missing value, condition or closing bracket at the end.")
     return translatable(

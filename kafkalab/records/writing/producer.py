@@ -127,7 +127,7 @@ class Producer:
             self._identities.setdefault(index, self._identity)
         for leader, partitions in client.by_leader([TopicPartition(self.topic, index) for index in self._queues]).items():
             answers = self._produce(client, leader, {each.partition: self._queues[each.partition][0] for each in partitions})
-            if refusals := [refusal for answer in answers if (refusal := self._settle(answer)) is not None]:
+            if refusals := [refusal for answer in answers if (refusal := self._complete_batch(answer)) is not None]:
                 raise min(refusals, key=lambda refusal: refusal.error.retriable)
 
     def _produce(self, client: KafkaClient, leader: int, batches: dict[int, _Batch]) -> Any:
@@ -148,7 +148,7 @@ class Producer:
         (producer_id, epoch), sequence = self._identities[partition], self._sequences[partition]
         return build_batch(batch.records, codec=self._codec, producer_id=producer_id, producer_epoch=epoch, base_sequence=sequence)
 
-    def _settle(self, answer: ProduceResponse.PartitionResponse) -> BrokerError | None:
+    def _complete_batch(self, answer: ProduceResponse.PartitionResponse) -> BrokerError | None:
         queue, error = self._queues[answer.index], Errors.of(answer.error_code)
         batch, count = queue[0], len(queue[0].records)
         if error in (Errors.NONE, Errors.DUPLICATE_SEQUENCE_NUMBER):

@@ -41,35 +41,35 @@ class Turn:
 Generate = Callable[[Turn], object]
 
 
-def _exact(text: str) -> Fraction:
+def _parse_fraction(text: str) -> Fraction:
     if len(text) > DIGITS_MAX or abs(Decimal(text).adjusted()) > DIGITS_MAX:
         raise ValueError
     return Fraction(Decimal(text))
 
 
-def _whole(text: str) -> int:
+def _parse_int(text: str) -> int:
     if len(text) > DIGITS_MAX:
         raise ValueError
     return int(text)
 
 
 def _sequence(start: str = "1", step: str = "1") -> Generate:
-    first, stride = _whole(start), _whole(step)
+    first, stride = _parse_int(start), _parse_int(step)
     return lambda turn: first + turn.index * stride
 
 
 def _integer(low: str, high: str) -> Generate:
-    bounds = _whole(low), _whole(high)
+    bounds = _parse_int(low), _parse_int(high)
     if bounds[0] > bounds[1]:
         raise ValueError
     return lambda turn: random.randint(*bounds)
 
 
 def _decimal(low: str, high: str, places: str = "2") -> Generate:
-    digits = _whole(places)
+    digits = _parse_int(places)
     if not 0 <= digits <= DIGITS_MAX:
         raise ValueError
-    least, most = sorted((_exact(low) * 10**digits, _exact(high) * 10**digits))
+    least, most = sorted((_parse_fraction(low) * 10**digits, _parse_fraction(high) * 10**digits))
     bounds = math.ceil(least), math.floor(most)
     if bounds[0] > bounds[1]:
         raise ValueError
@@ -87,7 +87,7 @@ def _cycle(first: str, *others: str) -> Generate:
 
 
 def _text(length: str) -> Generate:
-    count = _whole(length)
+    count = _parse_int(length)
     if not 0 <= count <= TEXT_LENGTH_MAX:
         raise ValueError
     return lambda turn: random.randbytes(count).translate(_LETTERS).decode()

@@ -58,17 +58,19 @@ def build_schema(root: Any, definitions: list[dict[str, Any]]) -> Schema:
 
 
 def _field(field: dict[str, Any], names: Names) -> Field:
-    return Field(_bare(field["type"]), field["name"], "default" in field, names=names, other_props={"aliases": field.get("aliases")})
+    return Field(
+        _strip_attributes(field["type"]), field["name"], "default" in field, names=names, other_props={"aliases": field.get("aliases")}
+    )
 
 
-def _bare(schema: Any) -> Any:
+def _strip_attributes(schema: Any) -> Any:
     """Remove logical types and custom attributes, which do not affect compatibility."""
     if isinstance(schema, list):
-        return [_bare(branch) for branch in schema]
+        return [_strip_attributes(branch) for branch in schema]
     if isinstance(schema, str):
         return schema
     element = {"array": "items", "map": "values"}.get(schema["type"])
-    return {"type": schema["type"], element: _bare(schema[element])} if element else schema["type"]
+    return {"type": schema["type"], element: _strip_attributes(schema[element])} if element else schema["type"]
 
 
 def compare(reader: Schema, writer: Schema, comparison: Comparison) -> None:

@@ -51,7 +51,7 @@ class _Checker:
         return self._problems(reader, self._constraints([writer]), path)
 
     def _problems(self, reader: Node, written: tuple[Node, ...], path: str = "") -> list[_Problem]:
-        found = (problem for constraint in self._constraints([reader]) for problem in self._cached(constraint, written))
+        found = (problem for constraint in self._constraints([reader]) for problem in self._compare_cached(constraint, written))
         return [problem._replace(path=path + problem.path) for problem in islice(found, INCOMPATIBILITIES_MAX)]
 
     def _constraints(self, nodes: list[Node]) -> tuple[Node, ...]:
@@ -64,7 +64,7 @@ class _Checker:
         self._step(len(nodes))
         return tuple(node for node in seen if node.keywords)
 
-    def _cached(self, reader: Node, written: tuple[Node, ...]) -> list[_Problem]:
+    def _compare_cached(self, reader: Node, written: tuple[Node, ...]) -> list[_Problem]:
         self._step()
         key = reader, written
         if key not in self._known:
@@ -75,12 +75,12 @@ class _Checker:
 
     def _compare(self, reader: Node, written: tuple[Node, ...]) -> Iterator[_Problem]:
         """Compare one of the reader's constraints with all of the writer's constraints."""
-        if len(written) > 1 and any(not self._cached(reader, (node,)) for node in written):
+        if len(written) > 1 and any(not self._compare_cached(reader, (node,)) for node in written):
             return
         if choice := next((node for node in written if "anyOf" in node.keywords), None):
             others = [node for node in written if node is not choice]
             for branch in choice.keywords["anyOf"]:
-                yield from self._cached(reader, tuple(dict.fromkeys((*others, *self._constraints([branch])))))
+                yield from self._compare_cached(reader, tuple(dict.fromkeys((*others, *self._constraints([branch])))))
             return
         sizes = (
             len(value) for node in (reader, *written) for value in node.keywords.values() if isinstance(value, list | dict | frozenset)
@@ -90,11 +90,11 @@ class _Checker:
         if not writer.types:
             return
         if "anyOf" in reader.keywords:
-            yield from self._alternatives(reader.keywords["anyOf"], written)
+            yield from self._compare_alternatives(reader.keywords["anyOf"], written)
         else:
-            yield from self._keywords(reader, writer)
+            yield from self._compare_keywords(reader, writer)
 
-    def _alternatives(self, branches: list[Node], written: tuple[Node, ...]) -> Iterator[_Problem]:
+    def _compare_alternatives(self, branches: list[Node], written: tuple[Node, ...]) -> Iterator[_Problem]:
         failures = []
         first = self._next_branch.get(id(branches), 0)
         for index in range(first, first + len(branches)):
@@ -106,41 +106,41 @@ class _Checker:
         same_type = [problems for problems in failures if problems[0].path or problems[0].kind != "TYPE_CHANGED"]
         if same_type and len(cases := _cases(writer)) > 1:
             for case in cases:
-                yield from self._alternatives(branches, (case,))
+                yield from self._compare_alternatives(branches, (case,))
         elif same_type:
             yield from min(same_type, key=len)
         else:
             text = translatable("The union in {reader} has no branch for the type {written} in {writer}.")
             yield _Problem("", "SUM_TYPE_NARROWED", text, {"written": _label(writer.types)})
 
-    def _keywords(self, reader: Node, writer: Node) -> Iterator[_Problem]:
+    def _compare_keywords(self, reader: Node, writer: Node) -> Iterator[_Problem]:
         read, written, types = reader.keywords, writer.keywords, writer.types
         if not types <= reader.types:
             kind = "TYPE_NARROWED" if types & reader.types else "TYPE_CHANGED"
             yield _Problem("", kind, TYPE_MISMATCH, {"read": _label(reader.types), "written": _label(types)})
             return
         if "enum" in read:
-            yield from _enum(read["enum"], writer)
+            yield from _compare_enum(read["enum"], writer)
         if "not" in read and self.problems(written.get("not", NOTHING), read["not"]):
-            yield _stricter("not")
+            yield _stricter_problem("not")
         for kind, suffix in SIZE_LIMITS.items():
             if kind in types:
                 yield from _sizes(read, written, suffix)
         if types & {"integer", "number"}:
-            yield from _numbers(read, written)
+            yield from _compare_numbers(read, written)
         if "string" in types and "pattern" in read and read["pattern"] != written.get("pattern"):
-            yield _narrowed("pattern", read, written)
+            yield _narrowed_problem("pattern", read, written)
         if "array" in types:
-            yield from self._arrays(read, written)
+            yield from self._compare_arrays(read, written)
         if "object" in types:
             yield from self._properties(read, written)
-            yield from self._objects(read, written)
+            yield from self._compare_objects(read, written)
 
-    def _arrays(self, read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
+    def _compare_arrays(self, read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
         if read.get("uniqueItems") and not written.get("uniqueItems"):
-            yield _narrowed("uniqueItems", read, written)
+            yield _narrowed_problem("uniqueItems", read, written)
         if "contains" in read and ("contains" not in written or self.problems(read["contains"], written["contains"])):
-            yield _stricter("contains")
+            yield _stricter_problem("contains")
         count = max(len(read.get("prefixItems", ())), len(written.get("prefixItems", ())))
         for index in range(count + 1):
             if index < written.get("maxItems", index + 1):
@@ -174,7 +174,7 @@ class _Checker:
                 raise TooComplex from None
         return Node(parts=parts) if parts else keywords.get("additionalProperties", ANYTHING)
 
-    def _objects(self, read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
+    def _compare_objects(self, read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
         for name in sorted(read.get("required", set()) - written.get("required", set())):
             declared = read.get("properties", {}).get(name, ANYTHING)
             if not any(node.has_default for node in (declared, *declared.parts)):
@@ -182,15 +182,15 @@ class _Checker:
                 yield _Problem(f".{name}", "REQUIRED_ATTRIBUTE_ADDED", text, {})
         read_rest, written_rest = read.get("additionalProperties", ANYTHING), written.get("additionalProperties", ANYTHING)
         problems = self.problems(read_rest, written_rest, ".*")
-        yield from [_stricter("additionalProperties")] if problems and read_rest is NOTHING else problems
+        yield from [_stricter_problem("additionalProperties")] if problems and read_rest is NOTHING else problems
         read_patterns, written_patterns = read.get("patternProperties", {}), written.get("patternProperties", {})
         for pattern in read_patterns | written_patterns:
             yield from self.problems(read_patterns.get(pattern, read_rest), written_patterns.get(pattern, written_rest), f"./{pattern}/")
         if "propertyNames" in read and self.problems(read["propertyNames"], written.get("propertyNames", Node({"type": {"string"}}))):
-            yield _stricter("propertyNames")
+            yield _stricter_problem("propertyNames")
         for name, dependent in read.get("dependentSchemas", {}).items():
             if self.problems(dependent, written.get("dependentSchemas", {}).get(name, ANYTHING)):
-                yield _stricter("dependencies")._replace(path=f".{name}")
+                yield _stricter_problem("dependencies")._replace(path=f".{name}")
 
 
 def _merged(nodes: tuple[Node, ...]) -> Node:
@@ -222,9 +222,9 @@ def _item(keywords: dict[str, Any], index: int) -> Node:
     return item
 
 
-def _enum(allowed: list[Any], writer: Node) -> Iterator[_Problem]:
+def _compare_enum(allowed: list[Any], writer: Node) -> Iterator[_Problem]:
     if "enum" not in writer.keywords and not writer.types <= {"null", "boolean"}:
-        yield _narrowed("enum", {"enum": allowed}, {})
+        yield _narrowed_problem("enum", {"enum": allowed}, {})
         return
     keys = set(map(identity_of, allowed))
     values = [value for value in writer.keywords.get("enum", (None, False, True)) if type_of(value) in writer.types]
@@ -236,12 +236,12 @@ def _enum(allowed: list[Any], writer: Node) -> Iterator[_Problem]:
 def _sizes(read: dict[str, Any], written: dict[str, Any], suffix: str) -> Iterator[_Problem]:
     minimum, maximum = f"min{suffix}", f"max{suffix}"
     if read.get(minimum, 0) > written.get(minimum, 0):
-        yield _narrowed(minimum, read, written)
+        yield _narrowed_problem(minimum, read, written)
     if maximum in read and (maximum not in written or read[maximum] < written[maximum]):
-        yield _narrowed(maximum, read, written)
+        yield _narrowed_problem(maximum, read, written)
 
 
-def _numbers(read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
+def _compare_numbers(read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem]:
     for inclusive, exclusive, looser in (("minimum", "exclusiveMinimum", min), ("maximum", "exclusiveMaximum", max)):
         for keyword in (inclusive, exclusive):
             if keyword not in read:
@@ -250,9 +250,9 @@ def _numbers(read: dict[str, Any], written: dict[str, Any]) -> Iterator[_Problem
             if inclusive in written and (keyword == inclusive or written[inclusive] != read[keyword]):
                 bounds.append(written[inclusive])
             if not any(looser(bound, read[keyword]) == read[keyword] for bound in bounds):
-                yield _narrowed(keyword, read, written)
+                yield _narrowed_problem(keyword, read, written)
     if "multipleOf" in read and not ("multipleOf" in written and _divides(read["multipleOf"], written["multipleOf"])):
-        yield _narrowed("multipleOf", read, written)
+        yield _narrowed_problem("multipleOf", read, written)
 
 
 def _divides(divisor: int | Decimal, number: int | Decimal) -> bool:
@@ -262,7 +262,7 @@ def _divides(divisor: int | Decimal, number: int | Decimal) -> bool:
         return False
 
 
-def _narrowed(keyword: str, read: dict[str, Any], written: dict[str, Any]) -> _Problem:
+def _narrowed_problem(keyword: str, read: dict[str, Any], written: dict[str, Any]) -> _Problem:
     text = translatable("{keyword} is {read} in {reader} and {written} in {writer}.")
     if keyword not in written:
         text = translatable("{keyword} is {read} in {reader} and is not set in {writer}.")
@@ -274,7 +274,7 @@ def _narrowed(keyword: str, read: dict[str, Any], written: dict[str, Any]) -> _P
     return _Problem("", _kind(keyword), text, values)
 
 
-def _stricter(keyword: str) -> _Problem:
+def _stricter_problem(keyword: str) -> _Problem:
     return _Problem("", _kind(keyword), translatable("'{keyword}' is stricter in {reader} than in {writer}."), {"keyword": keyword})
 
 

@@ -241,7 +241,7 @@ class _Checker:
         self._newest: dict[tuple[TopicPartition, bytes], int] = {}
         """The last known offset of each key in a compacted log."""
 
-    def _add(self, kind: str, detail: str) -> None:
+    def _add_anomaly(self, kind: str, detail: str) -> None:
         self._counts[kind] = self._counts.get(kind, 0) + 1
         told = self._found.setdefault(kind, [])
         if len(told) < DETAILS_MAX:
@@ -265,21 +265,23 @@ class _Checker:
                 self._put(poll.tp, offset, value, poll.consumer)
         for send in self._history.sends:
             if send.outcome is Outcome.OK and send.offset >= 0:
-                self._note_newest(send, send.offset)
+                self._update_latest_offset(send, send.offset)
             if send.outcome is Outcome.OK and send.offset >= 0 and send.tp not in self._history.unclean:
                 there = self._values.get(send.tp, {}).get(send.offset)
                 if there is not None and there != send.value:
-                    self._add(
+                    self._add_anomaly(
                         INCONSISTENT,
-                        f"{_at(send.tp, send.offset)} was acknowledged for {send.value!r} but contains {there!r}",
+                        f"{_format_offset(send.tp, send.offset)} was acknowledged for {send.value!r} but contains {there!r}",
                     )
         for tp, offsets in self._offsets.items():
             for value, where in offsets.items():
                 known = self._sends.get((tp, value))
                 if known is None:
-                    self._add(UNKNOWN_VALUE, f"{value!r} at {_at(tp, where[0])}")
+                    self._add_anomaly(UNKNOWN_VALUE, f"{value!r} at {_format_offset(tp, where[0])}")
                 elif len(where) > 1 and known.is_idempotent and min(where) >= self._history.starts.get(tp, 0):
-                    self._add(DUPLICATE, f"{value!r} of {known.producer} at offsets {', '.join(map(str, where))} of {tp[0]}-{tp[1]}")
+                    self._add_anomaly(
+                        DUPLICATE, f"{value!r} of {known.producer} at offsets {', '.join(map(str, where))} of {tp[0]}-{tp[1]}"
+                    )
             self._sorted[tp] = sorted(self._values[tp])
 
     def _put(self, tp: TopicPartition, offset: int, value: bytes, reader: str) -> None:
@@ -290,26 +292,28 @@ class _Checker:
             self._offsets.setdefault(tp, {}).setdefault(value, []).append(offset)
             send = self._sends.get((tp, value))
             if send is not None:
-                self._note_newest(send, offset)
+                self._update_latest_offset(send, offset)
         elif tp in self._history.unclean:
             # After an unclean election, this value replaced a different value at the same offset. Both values count as having been read.
             self._offsets[tp].setdefault(value, [offset])
         elif there != value:
-            self._add(INCONSISTENT, f"{_at(tp, offset)} was {there!r} and is {value!r} for {reader}")
+            self._add_anomaly(INCONSISTENT, f"{_format_offset(tp, offset)} was {there!r} and is {value!r} for {reader}")
 
     def _check_epochs(self, poll: Poll) -> None:
         """Check that the value at an offset never changes within a leader epoch. An unclean election may change it between epochs."""
         for (offset, value), epoch in zip(poll.records, poll.epochs, strict=True):
             there = self._in_epochs.setdefault((poll.tp, offset, epoch), value)
             if there != value:
-                self._add(INCONSISTENT, f"{_at(poll.tp, offset)} of epoch {epoch} was {there!r} and is {value!r} for {poll.consumer}")
+                self._add_anomaly(
+                    INCONSISTENT, f"{_format_offset(poll.tp, offset)} of epoch {epoch} was {there!r} and is {value!r} for {poll.consumer}"
+                )
 
-    def _note_newest(self, send: Send, offset: int) -> None:
+    def _update_latest_offset(self, send: Send, offset: int) -> None:
         if send.key is not None and send.tp in self._history.compacted:
             at = (send.tp, send.key)
             self._newest[at] = max(self._newest.get(at, NO_OFFSET), offset)
 
-    def _may_be_gone(self, send: Send) -> bool:
+    def _may_be_missing(self, send: Send) -> bool:
         """Whether an acknowledged record is allowed to be missing."""
         tp = send.tp
         if tp in self._history.unclean:
@@ -331,17 +335,19 @@ class _Checker:
         for send in self._history.sends:
             is_read = send.value in self._offsets.get(send.tp, ())
             if send.outcome is Outcome.FAILED and is_read:
-                self._add(FAILED_READ, f"{send.value!r} of {send.producer} at {_at(send.tp, self._offsets[send.tp][send.value][0])}")
-            if send.outcome is not Outcome.OK or is_read or send.acks != -1 or allows_loss or self._may_be_gone(send):
+                self._add_anomaly(
+                    FAILED_READ, f"{send.value!r} of {send.producer} at {_format_offset(send.tp, self._offsets[send.tp][send.value][0])}"
+                )
+            if send.outcome is not Outcome.OK or is_read or send.acks != -1 or allows_loss or self._may_be_missing(send):
                 continue
             read_to = self._sorted.get(send.tp, [NO_OFFSET])[-1]
             if 0 <= send.offset < read_to:
-                self._add(
+                self._add_anomaly(
                     LOST,
-                    f"{send.value!r} of {send.producer}, acknowledged at {_at(send.tp, send.offset)}; readers reached {read_to}",
+                    f"{send.value!r} of {send.producer}, acknowledged at {_format_offset(send.tp, send.offset)}; readers reached {read_to}",
                 )
             elif self._history.is_complete:
-                self._add(UNSEEN, f"{send.value!r} of {send.producer}, acknowledged at {_at(send.tp, send.offset)}")
+                self._add_anomaly(UNSEEN, f"{send.value!r} of {send.producer}, acknowledged at {_format_offset(send.tp, send.offset)}")
 
     def check_order(self) -> None:
         """Check that an idempotent producer's records appear in the order in which they were sent."""
@@ -360,8 +366,9 @@ class _Checker:
                     continue
                 before = last.get(send.producer)
                 if before is not None and send.order < before[0]:
-                    self._add(
-                        REORDERED, f"{send.producer}'s value {send.order} at {_at(tp, offset)} comes after {before[0]} at {before[1]}"
+                    self._add_anomaly(
+                        REORDERED,
+                        f"{send.producer}'s value {send.order} at {_format_offset(tp, offset)} comes after {before[0]} at {before[1]}",
                     )
                 last[send.producer] = (send.order, offset)
 
@@ -378,7 +385,7 @@ class _Checker:
             known = self._sorted[poll.tp] if poll.records else []
             for offset, _ in poll.records:
                 if at is not None and offset <= at:
-                    self._add(BACKWARD, f"{poll.consumer} read {_at(poll.tp, offset)} after {at}")
+                    self._add_anomaly(BACKWARD, f"{poll.consumer} read {_format_offset(poll.tp, offset)} after {at}")
                 elif at is not None:
                     missed = known[bisect_left(known, at + 1) : bisect_left(known, offset)]
                     if poll.tp in self._history.compacted:
@@ -388,7 +395,9 @@ class _Checker:
                             if not self._is_compacted_away(self._send_at(poll.tp, missed_offset), missed_offset)
                         ]
                     if missed:
-                        self._add(SKIP, f"{poll.consumer} read {_at(poll.tp, offset)} after {at} and skipped {missed[0]}")
+                        self._add_anomaly(
+                            SKIP, f"{poll.consumer} read {_format_offset(poll.tp, offset)} after {at} and skipped {missed[0]}"
+                        )
                 at = offset
             if at is not None:
                 position[key] = at
@@ -405,9 +414,9 @@ class _Checker:
         for read in self._history.commit_reads:
             for commit in commits.get((read.group, read.tp), ()):
                 if commit.done_ms < read.asked_ms and commit.generation <= read.generation and read.offset < commit.offset:
-                    self._add(
+                    self._add_anomaly(
                         LOST_COMMIT,
-                        f"{read.group} committed {_at(commit.tp, commit.offset)} and found {read.offset} "
+                        f"{read.group} committed {_format_offset(commit.tp, commit.offset)} and found {read.offset} "
                         f"{read.at_ms - commit.done_ms:.0f} ms later",
                     )
                     break
@@ -423,7 +432,7 @@ class _Checker:
             others = owners.setdefault((current.group, current.tp), [])
             for other in others:
                 if other.member != current.member and other.until_ms > current.from_ms:
-                    self._add(
+                    self._add_anomaly(
                         TWO_OWNERS,
                         f"{current.tp[0]}-{current.tp[1]} belonged to {other.member} until {other.until_ms:.0f} ms and to {current.member} "
                         f"from {current.from_ms:.0f} ms on",
@@ -432,9 +441,10 @@ class _Checker:
         for commit in self._history.commits:
             for current in owners.get((commit.group, commit.tp), ()) if commit.member else ():
                 if current.member != commit.member and current.from_ms <= commit.asked_ms and commit.done_ms <= current.until_ms:
-                    self._add(
+                    self._add_anomaly(
                         PAST_COMMIT,
-                        f"{commit.group} accepted {_at(commit.tp, commit.offset)} of {commit.member} at {commit.done_ms:.0f} ms; "
+                        f"{commit.group} accepted {_format_offset(commit.tp, commit.offset)} of {commit.member} "
+                        f"at {commit.done_ms:.0f} ms; "
                         f"{current.member} owned the partition since {current.from_ms:.0f} ms",
                     )
 
@@ -449,12 +459,12 @@ class _Checker:
         for name, sends in transactions.items():
             read = [send.value in self._offsets.get(send.tp, ()) for send in sends]
             if self._history.is_complete and any(read) and not all(read):
-                self._add(TORN, f"{name}: {sum(read)} of {len(read)} records are visible")
+                self._add_anomaly(TORN, f"{name}: {sum(read)} of {len(read)} records are visible")
         for poll in self._history.polls:
             for offset, value in poll.records:
                 known = self._sends.get((poll.tp, value))
                 if known is not None and known.transaction and poll.at_ms < known.commit_asked_ms:
-                    self._add(OPEN, f"{poll.consumer} read {value!r} at {_at(poll.tp, offset)} at {poll.at_ms:.0f} ms")
+                    self._add_anomaly(OPEN, f"{poll.consumer} read {value!r} at {_format_offset(poll.tp, offset)} at {poll.at_ms:.0f} ms")
 
     def check_copies(self) -> None:
         """Check that each record in a source partition has exactly one committed copy.
@@ -468,12 +478,12 @@ class _Checker:
                 copies.setdefault(send.source, []).append(send)
         for (tp, offset), sends in copies.items():
             if len(sends) > 1:
-                self._add(COPIED_TWICE, f"{_at(tp, offset)} in {' and '.join(send.transaction for send in sends)}")
+                self._add_anomaly(COPIED_TWICE, f"{_format_offset(tp, offset)} in {' and '.join(send.transaction for send in sends)}")
         if self._history.is_complete:
             for tp in sorted(self._history.copied):
                 for offset in self._sorted.get(tp, ()):
                     if (tp, offset) not in copies:
-                        self._add(NOT_COPIED, _at(tp, offset))
+                        self._add_anomaly(NOT_COPIED, _format_offset(tp, offset))
 
     def _check_generations(self) -> None:
         # Track each group's latest known generation over time. An offset fetch counts as evidence too, because a member fetches offsets
@@ -490,9 +500,9 @@ class _Checker:
             index = bisect_left(past, (commit.asked_ms, -1)) - 1
             if index >= 0 and past[index][1] > commit.generation:
                 since_ms, generation = past[index]
-                self._add(
+                self._add_anomaly(
                     PAST_COMMIT,
-                    f"{commit.group} accepted {_at(commit.tp, commit.offset)} of generation {commit.generation} "
+                    f"{commit.group} accepted {_format_offset(commit.tp, commit.offset)} of generation {commit.generation} "
                     f"at {commit.done_ms:.0f} ms; it was in {generation} at {since_ms:.0f} ms",
                 )
 
@@ -534,5 +544,5 @@ SEVERITY: Final = (
 """All kinds of anomalies, the most severe first."""
 
 
-def _at(tp: TopicPartition, offset: int) -> str:
+def _format_offset(tp: TopicPartition, offset: int) -> str:
     return f"{tp[0]}-{tp[1]}@{offset}"

@@ -37,7 +37,7 @@ from kafkalab.simulator.world.node import SimNode
 CONVERGED_WITHIN_MS: Final = 30_000.0
 
 
-class _Seen:
+class _PreviousState:
     """A node's state at the previous invariant check. It is reset when the node restarts."""
 
     __slots__ = ("life", "raft", "replicas", "snapshot_offset")
@@ -61,7 +61,7 @@ class Invariants:
 
     def __init__(self, cluster: SimCluster, *, unclean: bool = False) -> None:
         self._cluster = cluster
-        self._seen: dict[int, _Seen] = {}
+        self._seen: dict[int, _PreviousState] = {}
         self._silence = SilenceWatch(cluster)
         self.image = MetadataImage()
         """The latest committed metadata, even if only one node has seen it."""
@@ -72,7 +72,7 @@ class Invariants:
         cluster.watched_image = self.image
         cluster.checks.append(self.check)
         cluster.read_checks.append(self._replicas.read)
-        cluster.sink.watchers.append(self._heard)
+        cluster.sink.watchers.append(self._on_event)
         for node in cluster.nodes.values():
             node.on_vote = lambda sim, state: self._quorum.voted(sim, state)
 
@@ -88,14 +88,14 @@ class Invariants:
             return
         seen = self._seen.get(sim.node_id)
         if seen is None or seen.life != sim.lives:
-            seen = self._seen[sim.node_id] = _Seen(sim.lives, self._replicas.track_incarnation(sim.node_id))
+            seen = self._seen[sim.node_id] = _PreviousState(sim.lives, self._replicas.track_incarnation(sim.node_id))
         if (raft := node.raft) is not None:
             self._check_quorum_member(sim, raft, node.image, seen)
         manager = node.replica_manager
         if manager is not None:
             self._replicas.check(sim, manager, seen.replicas)
 
-    def _check_quorum_member(self, sim: SimNode, raft: RaftNode, image: MetadataImage, seen: _Seen) -> None:
+    def _check_quorum_member(self, sim: SimNode, raft: RaftNode, image: MetadataImage, seen: _PreviousState) -> None:
         progress = (raft.epoch, raft.is_leader, raft.high_watermark)
         if progress != seen.raft.progress:
             self._quorum.check(sim, seen.raft, progress)
@@ -109,7 +109,7 @@ class Invariants:
                 seen.snapshot_offset = start_offset
                 self._quorum.check_image(sim.node_id, image)
 
-    def _heard(self, event: Event) -> None:
+    def _on_event(self, event: Event) -> None:
         """Handle an event emitted by a node."""
         if isinstance(event, SegmentsDeleted):
             self._replicas.segments_deleted(event)

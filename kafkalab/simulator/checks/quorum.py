@@ -54,11 +54,11 @@ class QuorumInvariants:
     def heard(self, event: Event) -> None:
         """Handle an event emitted by a node."""
         if isinstance(event, VoteAnswered) and event.granted and not event.pre_vote:
-            self._vote_counts(event.node_id, event.epoch, event.candidate_id)
+            self._check_single_vote(event.node_id, event.epoch, event.candidate_id)
         elif isinstance(event, RaftStateChanged) and event.new_state == "candidate":
-            self._vote_counts(event.node_id, event.epoch, event.node_id)
+            self._check_single_vote(event.node_id, event.epoch, event.node_id)
 
-    def _vote_counts(self, voter_id: int, epoch: int, candidate_id: int) -> None:
+    def _check_single_vote(self, voter_id: int, epoch: int, candidate_id: int) -> None:
         before = self._granted.setdefault((voter_id, epoch), candidate_id)
         if before != candidate_id:
             self._fail("two votes", f"node {voter_id} granted its vote to {before} and to {candidate_id} in epoch {epoch}")

@@ -58,10 +58,10 @@ class RegistrationInvariants:
                 registration = topic.partitions[key[1]]
                 self._replicas.registrations[key] = registration
                 self._check_registration(image, topic, key[1], registration, before)
-                self._check_followed(topic, key[1], registration)
+                self._check_leader_waits_for_isr(topic, key[1], registration)
                 if before is not None:
                     self._check_eligible(image, topic, key[1], registration, before, anew)
-                    self._check_joined(topic, key[1], registration, before)
+                    self._check_new_isr_member(topic, key[1], registration, before)
         for broker_id in delta.changed_brokers:
             broker = image.brokers.get(broker_id)
             if broker is None or broker.fenced:
@@ -95,7 +95,7 @@ class RegistrationInvariants:
             self._fail("leader not in isr", f"{name} is led by {now.leader}, its ISR is {sorted(isr)}")
         key = (topic.topic_id, index)
         if before is None:
-            self._note_isr(key, image, now, before)
+            self._record_isr(key, image, now, before)
             return
         if now.leader_epoch < before.leader_epoch or now.partition_epoch < before.partition_epoch:
             self._fail(
@@ -107,15 +107,15 @@ class RegistrationInvariants:
             if before.leader >= 0:
                 self.leader_changes += 1
             if now.leader not in before.isr and now.leader not in before.eligible_leader_replicas and not _has_taken_over(now, before):
-                self._elected_uncleanly(key, name, now, before, is_allowed=self._may_be_unclean(image, topic.name))
+                self._on_unclean_election(key, name, now, before, is_allowed=self._may_be_unclean(image, topic.name))
         may_lose_records = self._replicas.has_used_zookeeper and not _has_elr(image)
         if may_lose_records and now.isr == (now.leader,) and now.leader_epoch != before.leader_epoch:
             self._check_last_member(key, name, now, image)
         # Record the new ISR last. The checks above need the old state to tell whether the new leader may have lost records since it was
         # last in the ISR.
-        self._note_isr(key, image, now, before)
+        self._record_isr(key, image, now, before)
 
-    def _note_isr(
+    def _record_isr(
         self, key: TopicIdPartition, image: MetadataImage, now: PartitionRegistration, before: PartitionRegistration | None
     ) -> None:
         self._members[key] = {(node_id, image.brokers[node_id].broker_epoch) for node_id in now.isr if node_id in image.brokers}
@@ -124,7 +124,7 @@ class RegistrationInvariants:
             if broker is None or broker.fenced:
                 self._check_fenced(image, broker_id)
             elif before is None or broker_id not in before.isr or _has_elr(image):
-                self._note_in_sync(key, broker_id, image)
+                self._record_in_sync(key, broker_id, image)
 
     def _check_eligible(
         self,
@@ -148,7 +148,7 @@ class RegistrationInvariants:
             what = f"ISR {before.isr} and ELR {before.eligible_leader_replicas} became {now.isr} and {now.eligible_leader_replicas}"
             self._fail("lost elr", f"{topic.name}-{index}: {what}: {sorted(lost)} are no longer eligible")
 
-    def _check_joined(self, topic: TopicImage, index: int, now: PartitionRegistration, before: PartitionRegistration) -> None:
+    def _check_new_isr_member(self, topic: TopicImage, index: int, now: PartitionRegistration, before: PartitionRegistration) -> None:
         """Check that a new member of an ISR has all committed records."""
         committed = self._replicas.committed.get((topic.topic_id, index))
         for broker_id in now.isr:
@@ -165,7 +165,7 @@ class RegistrationInvariants:
                     f"{replica.log.log_end_offset}; the committed log ends at {committed.end_offset}",
                 )
 
-    def _check_followed(self, topic: TopicImage, index: int, now: PartitionRegistration) -> None:
+    def _check_leader_waits_for_isr(self, topic: TopicImage, index: int, now: PartitionRegistration) -> None:
         """Check that the leader waits for every member of the committed ISR before advancing the high watermark. Only the leader can add
         ISR members, so it must know about all of them.
         """
@@ -175,7 +175,7 @@ class RegistrationInvariants:
             return
         self._replicas.check_waited_for(partition, now, f"{topic.name}-{index}")
 
-    def _note_in_sync(self, key: TopicIdPartition, broker_id: int, image: MetadataImage) -> None:
+    def _record_in_sync(self, key: TopicIdPartition, broker_id: int, image: MetadataImage) -> None:
         if self._replicas.is_registered(broker_id, image):
             self._power_losses_known[(key, broker_id)] = self._cluster.nodes[broker_id].power_losses
 
@@ -183,7 +183,7 @@ class RegistrationInvariants:
         """Whether a topic's leaders are allowed to be missing committed records."""
         return self._unclean or image.configs.get(ConfigResource(CONFIG_TOPIC, topic), {}).get(UNCLEAN) == "true"
 
-    def _elected_uncleanly(
+    def _on_unclean_election(
         self, key: TopicIdPartition, name: str, now: PartitionRegistration, before: PartitionRegistration, *, is_allowed: bool
     ) -> None:
         self.unclean_elections += 1
@@ -194,7 +194,7 @@ class RegistrationInvariants:
         # The last known leader has all committed records, unless it has since lost unsynced data in a power loss. Kafka elects it even then
         # (KIP-966), so that data loss is permitted.
         if not is_last_known or self._has_lost_power(key, now.leader):
-            self._forgive(key, name, now)
+            self._permit_data_loss(key, name, now)
 
     def _check_last_member(self, key: TopicIdPartition, name: str, now: PartitionRegistration, image: MetadataImage) -> None:
         """Permit data loss if the last remaining ISR member becomes leader after a power loss. Without eligible leader replicas (ELR),
@@ -206,14 +206,14 @@ class RegistrationInvariants:
         stayed = {broker.broker_id for broker in image.alive_brokers() if (broker.broker_id, broker.broker_epoch) in self._members[key]}
         if stayed <= {now.leader} and self._has_lost_power(key, now.leader):
             self.unclean_elections += 1
-            self._forgive(key, name, now)
+            self._permit_data_loss(key, name, now)
             self._power_losses_known[key, now.leader] = self._cluster.nodes[now.leader].power_losses
 
     def _has_lost_power(self, key: TopicIdPartition, broker_id: int) -> bool:
         sim = self._cluster.nodes.get(broker_id)
         return sim is not None and sim.power_losses > self._power_losses_known.get((key, broker_id), 0)
 
-    def _forgive(self, key: TopicIdPartition, name: str, now: PartitionRegistration) -> None:
+    def _permit_data_loss(self, key: TopicIdPartition, name: str, now: PartitionRegistration) -> None:
         self._replicas.forgive(key)
         if not self._unclean:
             self._replicas.restart_comparison(key, now.leader_epoch)

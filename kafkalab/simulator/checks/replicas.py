@@ -194,7 +194,7 @@ class ReplicaInvariants:
             if not is_same_reign:
                 self._check_new_leader(sim, partition, key, committed, name)
             if high_watermark > committed.end_offset:
-                self._committed_more(sim, partition, key, committed, name, epoch)
+                self._check_newly_committed(sim, partition, key, committed, name, epoch)
             elif high_watermark > last.high_watermark:
                 self._compare_committed(committed, key, log, last.high_watermark, high_watermark, name)
             if partition.isr.pending is None:
@@ -203,7 +203,7 @@ class ReplicaInvariants:
             if high_watermark > committed.end_offset and last.is_leader:
                 # A single metadata update first changed the ISR, which advanced the high watermark, and then changed the leader. Account
                 # for the records that were committed between these two changes.
-                self._committed_more(sim, partition, key, committed, name, last.epoch)
+                self._check_newly_committed(sim, partition, key, committed, name, last.epoch)
             # In ZooKeeper mode, a follower's high watermark can exceed the leader's after a permitted data loss. The follower keeps its old
             # high watermark if the new leader still has the records below that offset.
             is_kept = self.has_used_zookeeper and key in self._forgiven and last.high_watermark in (-1, high_watermark)
@@ -250,7 +250,7 @@ class ReplicaInvariants:
             self._fail("committed records lost", what)
         self._compare(committed, partition.log, committed.start_offset, end_offset, f"{name}, which leads epoch {epoch},")
 
-    def _committed_more(
+    def _check_newly_committed(
         self, sim: SimNode, partition: HostedPartition, key: TopicIdPartition, committed: CommittedLog, name: str, epoch: int
     ) -> None:
         """Check that every replica eligible for leadership has the records that the leader has just committed."""

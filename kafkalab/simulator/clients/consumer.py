@@ -89,9 +89,9 @@ class SimConsumer(SimClient):
     def _wait(self) -> None:
         if not self._is_waiting:
             self._is_waiting = True
-            self.later(BACKOFF_MS * (0.5 + self.rng.random()), lambda: self.refresh(self._go_on))
+            self.later(BACKOFF_MS * (0.5 + self.rng.random()), lambda: self.refresh(self._resume))
 
-    def _go_on(self) -> None:
+    def _resume(self) -> None:
         self._is_waiting = False
         self._fetch_all()
 
@@ -148,14 +148,14 @@ class SimConsumer(SimClient):
                 if not session.id:
                     session.partitions = {}
             if run == self.run_number:
-                self._fetched(response)
+                self._on_fetch_response(response)
             else:
                 # Also fetch any partitions that were assigned while this request was in flight.
                 self._fetch_all()
 
         self.ask(leader, ApiKey.FETCH, body, answered, REQUEST_TIMEOUT_MS)
 
-    def _fetched(self, response: FetchResponse | None) -> None:
+    def _on_fetch_response(self, response: FetchResponse | None) -> None:
         if response is None or response.error_code:
             if response is not None and Errors(response.error_code) in SESSION_ERRORS:
                 self._fetch_all()
@@ -169,7 +169,7 @@ class SimConsumer(SimClient):
                 error = partition.error_code
                 if error and error == Errors.OFFSET_OUT_OF_RANGE:
                     if self.may_reset:
-                        self._reset(tp)
+                        self._reset_position(tp)
                         continue
                     self.out_of_range.append(f"{name}-{tp[1]}@{self.positions.get(tp)} at {self.clock.now_ms():.0f} ms")
                     self.forget_leader(tp)
@@ -194,7 +194,7 @@ class SimConsumer(SimClient):
             poll = Poll(self.name, self.run_number, self.is_assigned, tp, self.clock.now_ms(), records, epochs)
             self.history.polls.append(poll)
 
-    def _reset(self, tp: TopicPartition) -> None:
+    def _reset_position(self, tp: TopicPartition) -> None:
         """Reset the consumer's position to the log start offset. Later polls are recorded as a new read sequence, so that the jump is not
         reported as an anomaly.
         """

@@ -105,7 +105,7 @@ class SimMember(SimConsumer):
 
     # --- joining ---------------------------------------------------------------------------------------
 
-    def _stop_working(self) -> None:
+    def _stop_consuming(self) -> None:
         for timer in (self._heartbeat, self._commit):
             if timer is not None:
                 timer.cancel()
@@ -117,7 +117,7 @@ class SimMember(SimConsumer):
         self._attempt += 1
 
     def _join_anew(self, delay_ms: float = 0.0) -> None:
-        self._stop_working()
+        self._stop_consuming()
         attempt = self._attempt
 
         def go() -> None:
@@ -184,9 +184,9 @@ class SimMember(SimConsumer):
             "protocols": [{"name": "turns", "metadata": _subscription(self.topics)}],
             "reason": None,
         }
-        self._ask(ApiKey.JOIN_GROUP, body, self._joined, REBALANCE_TIMEOUT_MS + 5_000.0)
+        self._ask(ApiKey.JOIN_GROUP, body, self._on_join_response, REBALANCE_TIMEOUT_MS + 5_000.0)
 
-    def _joined(self, response: JoinGroupResponse | None) -> None:
+    def _on_join_response(self, response: JoinGroupResponse | None) -> None:
         if response is None:
             self._elsewhere()
             return
@@ -228,7 +228,7 @@ class SimMember(SimConsumer):
             return
         self._fetch_offsets([TopicPartition(*pair) for pair in assigned_partitions(response.assignment) if pair[0] in self.topics])
         if self.is_hasty and self._left_behind[0] not in (-1, self.generation):
-            self.later(COMMIT_MS, self._commit_late)
+            self.later(COMMIT_MS, self._commit_previous_generation)
         self._heartbeat = self.later(HEARTBEAT_MS, self._beat)
 
     def _refused(self, error: Errors, what: str) -> None:
@@ -336,7 +336,7 @@ class SimMember(SimConsumer):
 
         self._ask_commit(self.generation, moved, answered)
 
-    def _commit_late(self) -> None:
+    def _commit_previous_generation(self) -> None:
         """Commit the positions of the previous generation."""
         generation, positions = self._left_behind
         self._left_behind = -1, {}
@@ -357,7 +357,7 @@ class SimMember(SimConsumer):
         def answered(response: OffsetCommitResponse | None) -> None:
             result: tuple[list[TopicPartition], Errors] = [], Errors.NETWORK_EXCEPTION
             if response is not None:
-                result = self._note_commits(response, positions, generation, asked_ms)
+                result = self._record_commits(response, positions, generation, asked_ms)
             if attempt == self._attempt:
                 then(*result)
 
@@ -378,7 +378,7 @@ class SimMember(SimConsumer):
             "topics": [{"name": topic, "partitions": partitions} for topic, partitions in topics.items()],
         }
 
-    def _note_commits(
+    def _record_commits(
         self, response: OffsetCommitResponse, positions: Mapping[TopicPartition, int], generation: int, asked_ms: float
     ) -> tuple[list[TopicPartition], Errors]:
         """Record the successful commits. Returns the committed partitions, and the error for any rejected partitions."""

@@ -42,7 +42,7 @@ class _SimBatch:
         self.may_be_there = False
 
 
-class _Lane:
+class _PartitionQueue:
     """The producer's queue for one partition."""
 
     def __init__(self, tp: TopicPartition) -> None:
@@ -94,7 +94,7 @@ class SimProducer(SimClient):
         self._batch_max = batch_max
         self._keys = keys
         self._partitions = partitions
-        self._lanes = {tp: _Lane(tp) for tp in partitions}
+        self._lanes = {tp: _PartitionQueue(tp) for tp in partitions}
         self.topics = tuple(sorted({topic for topic, _ in partitions}))
         self._producer_id = -1 if not is_idempotent else None
         self._sent = 0
@@ -124,11 +124,11 @@ class SimProducer(SimClient):
                 "producer_id": -1,
                 "producer_epoch": -1,
             }
-            self.ask(self.some_broker(), ApiKey.INIT_PRODUCER_ID, body, self._got_id, REQUEST_TIMEOUT_MS)
+            self.ask(self.some_broker(), ApiKey.INIT_PRODUCER_ID, body, self._on_producer_id, REQUEST_TIMEOUT_MS)
             return
         self._tick()
 
-    def _got_id(self, response: InitProducerIdResponse | None) -> None:
+    def _on_producer_id(self, response: InitProducerIdResponse | None) -> None:
         if response is None or response.error_code:
             self.later(BACKOFF_MS, lambda: self.refresh(self._begin))
             return
@@ -153,10 +153,10 @@ class SimProducer(SimClient):
             lane.order += 1
         lane.queue.append(_SimBatch(sends, now_ms + self.delivery_timeout_ms))
         self._open_batches += 1
-        self._push(lane)
+        self._drain_queue(lane)
         self.later(self._interval_ms * count * (0.5 + self.rng.random()), self._tick)
 
-    def _push(self, lane: _Lane) -> None:
+    def _drain_queue(self, lane: _PartitionQueue) -> None:
         if lane.is_waiting or lane.failed:
             return
         limit = IN_FLIGHT_MAX if self.is_idempotent else 1
@@ -174,7 +174,7 @@ class SimProducer(SimClient):
             lane.queue.popleft()
             self._send(lane, batch, leader)
 
-    def _send(self, lane: _Lane, batch: _SimBatch, leader: int) -> None:
+    def _send(self, lane: _PartitionQueue, batch: _SimBatch, leader: int) -> None:
         if self.is_idempotent and batch.base_sequence < 0:
             batch.base_sequence = lane.next_sequence
             lane.next_sequence += len(batch.sends)
@@ -193,11 +193,11 @@ class SimProducer(SimClient):
         body = produce_body(topic, {partition: records}, int(REQUEST_TIMEOUT_MS), acks=self.acks)
 
         def answered(response: ProduceResponse | None) -> None:
-            self._answered(lane, batch, response)
+            self._on_produce_response(lane, batch, response)
 
         self.ask(leader, ApiKey.PRODUCE, body, answered, REQUEST_TIMEOUT_MS + 2_000.0)
 
-    def _answered(self, lane: _Lane, batch: _SimBatch, response: ProduceResponse | None) -> None:
+    def _on_produce_response(self, lane: _PartitionQueue, batch: _SimBatch, response: ProduceResponse | None) -> None:
         lane.in_flight.remove(batch)
         if response is None:
             batch.may_be_there = True
@@ -209,39 +209,39 @@ class SimProducer(SimClient):
                 lane.attempts = 0
                 if lane.first_taken is None:
                     lane.first_taken = lane.epoch, batch.base_sequence
-                self._succeeded(batch, result.base_offset if error is Errors.NONE else -1)
+                self._on_batch_acknowledged(batch, result.base_offset if error is Errors.NONE else -1)
             elif error in RETRIABLE:
                 batch.may_be_there |= error not in NOT_THERE
                 lane.failed.append(batch)
-            elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and self._is_behind(lane, batch):
+            elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and self._has_earlier_pending_batch(lane, batch):
                 # An earlier batch failed and must be retried first.
                 lane.failed.append(batch)
             elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and batch.may_be_there:
                 # The outcome is unknown. A restarted broker remembers only each producer's last batch, so it cannot recognize a retry of an
                 # older batch that it has already written.
-                self._settle(batch, Outcome.UNKNOWN)
+                self._complete_batch(batch, Outcome.UNKNOWN)
             elif error is Errors.OUT_OF_ORDER_SEQUENCE_NUMBER and (lane.epoch, batch.base_sequence) < (lane.first_taken or (-1, -1)):
                 # An earlier attempt to send this batch was rejected because there were too few in-sync replicas. The broker then accepted a
                 # later batch as this producer's first batch, so a retry can no longer succeed.
-                self._settle(batch, Outcome.FAILED)
+                self._complete_batch(batch, Outcome.FAILED)
             else:
                 self.unexpected.append(f"{error.name} for {batch.sends[0].value!r} of {lane.tp[0]}-{lane.tp[1]}")
-                self._settle(batch, Outcome.UNKNOWN if batch.may_be_there else Outcome.FAILED)
+                self._complete_batch(batch, Outcome.UNKNOWN if batch.may_be_there else Outcome.FAILED)
         if lane.failed and not lane.in_flight:
             self._retry(lane)
         elif not lane.failed:
-            self._push(lane)
+            self._drain_queue(lane)
 
     @staticmethod
-    def _is_behind(lane: _Lane, batch: _SimBatch) -> bool:
+    def _has_earlier_pending_batch(lane: _PartitionQueue, batch: _SimBatch) -> bool:
         return any(other.base_sequence < batch.base_sequence for other in (*lane.failed, *lane.in_flight))
 
-    def _retry(self, lane: _Lane) -> None:
+    def _retry(self, lane: _PartitionQueue) -> None:
         failed, lane.failed = sorted(lane.failed, key=lambda batch: batch.sends[0].order), []
         lane.queue.extendleft(reversed(failed))
         self._wait(lane)
 
-    def _wait(self, lane: _Lane) -> None:
+    def _wait(self, lane: _PartitionQueue) -> None:
         if lane.is_waiting:
             return
         lane.is_waiting = True
@@ -250,7 +250,7 @@ class SimProducer(SimClient):
             lane.is_waiting = False
             if lane.queue and lane.queue[0].due_ms <= self.clock.now_ms() and not lane.in_flight:
                 self._expire(lane)
-            self._push(lane)
+            self._drain_queue(lane)
 
         def learned() -> None:
             lane.attempts += 1
@@ -262,13 +262,13 @@ class SimProducer(SimClient):
             self.refresh(learned)
             # Set a timer, so that the delivery timeout is enforced even if no response arrives.
             left_ms = lane.queue[0].due_ms - self.clock.now_ms() + 1.0 if lane.queue else BACKOFF_MS
-            self.later(max(1.0, left_ms), lambda: self._overdue(lane))
+            self.later(max(1.0, left_ms), lambda: self._expire_if_overdue(lane))
 
-    def _overdue(self, lane: _Lane) -> None:
+    def _expire_if_overdue(self, lane: _PartitionQueue) -> None:
         if lane.is_waiting and not lane.in_flight and lane.queue and lane.queue[0].due_ms <= self.clock.now_ms():
             self._expire(lane)
 
-    def _expire(self, lane: _Lane) -> None:
+    def _expire(self, lane: _PartitionQueue) -> None:
         """Handle a delivery timeout of the oldest batch.
 
         All batches already sent are abandoned too. They may be in the log, so their sequence numbers cannot be reused.
@@ -277,22 +277,22 @@ class SimProducer(SimClient):
         if any(batch.was_sent for batch in lane.queue):
             sent = [batch for batch in lane.queue if batch.was_sent]
             for batch in sent:
-                self._settle(batch, Outcome.UNKNOWN if batch.may_be_there else Outcome.FAILED)
+                self._complete_batch(batch, Outcome.UNKNOWN if batch.may_be_there else Outcome.FAILED)
             lane.queue = deque(batch for batch in lane.queue if not batch.was_sent)
             # A new epoch starts at sequence 0, whether or not the broker received the abandoned batches (KIP-360).
             lane.epoch += 1
             lane.next_sequence = 0
         while lane.queue and lane.queue[0].due_ms <= now_ms:
-            self._settle(lane.queue.popleft(), Outcome.FAILED)
+            self._complete_batch(lane.queue.popleft(), Outcome.FAILED)
 
-    def _succeeded(self, batch: _SimBatch, base_offset: int) -> None:
+    def _on_batch_acknowledged(self, batch: _SimBatch, base_offset: int) -> None:
         self._open_batches -= 1
         for index, send in enumerate(batch.sends):
             send.outcome = Outcome.OK
             send.offset = base_offset + index if base_offset >= 0 else -1
             send.done_ms = self.clock.now_ms()
 
-    def _settle(self, batch: _SimBatch, outcome: Outcome) -> None:
+    def _complete_batch(self, batch: _SimBatch, outcome: Outcome) -> None:
         self._open_batches -= 1
         for send in batch.sends:
             send.outcome = outcome

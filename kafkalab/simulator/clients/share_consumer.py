@@ -67,10 +67,12 @@ class SimShareConsumer(SimEpochMember):
             answered,
         )
         if self.rng.random() < 0.15:
-            self._ask(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": self.group, "topics": None}]}, self._described)
+            self._ask(
+                ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, {"groups": [{"group_id": self.group, "topics": None}]}, self._on_offsets_described
+            )
         self._open_sessions()
 
-    def _described(self, response: Any) -> None:
+    def _on_offsets_described(self, response: Any) -> None:
         for topic in response.groups[0].topics if response else ():
             self.positions |= {
                 TopicPartition(topic.topic_name, partition.partition_index): partition.start_offset for partition in topic.partitions
@@ -120,7 +122,7 @@ class SimShareConsumer(SimEpochMember):
             body |= {"max_wait": 300, "min_bytes": 1, "max_bytes": 1 << 20, "max_records": records_max, "batch_size": records_max}
             body |= {"share_acquire_mode": self.rng.randrange(2), "forgotten_topics_data": self._by_topic_id(session.partitions - wanted)}
             session.partitions = wanted
-        answered = partial(self._answered, broker, now_ms, due, {tp: self._epoch_at(broker, tp) for tp in wanted})
+        answered = partial(self._on_response, broker, now_ms, due, {tp: self._epoch_at(broker, tp) for tp in wanted})
         self.network.send(
             broker, ApiKey.SHARE_FETCH if is_fetch else ApiKey.SHARE_ACKNOWLEDGE, body, answered, timeout_ms=REQUEST_TIMEOUT_MS
         )
@@ -134,7 +136,7 @@ class SimShareConsumer(SimEpochMember):
         partition = None if node is None or node.replica_manager is None else node.replica_manager.partition(tp)
         return -1 if partition is None else partition.leader_epoch
 
-    def _answered(
+    def _on_response(
         self, broker: int, asked_ms: float, due: list[RecordDelivery], epochs: Mapping[TopicPartition, int], response: Any
     ) -> None:
         session, now_ms = self._share_sessions[broker], self.clock.now_ms()
@@ -169,12 +171,12 @@ class SimShareConsumer(SimEpochMember):
                     self.forget_leader(tp)
                     pause_ms = BACKOFF_MS
                 for acquired in getattr(row, "acquired_records", ()):
-                    self._take(session, tp, row.records, acquired, asked_ms, (epochs.get(tp, -1), epoch))
+                    self._process_acquired(session, tp, row.records, acquired, asked_ms, (epochs.get(tp, -1), epoch))
         if pause_ms:
             self.refresh(self._open_sessions)
         self.later(pause_ms, partial(self._send, broker))
 
-    def _take(
+    def _process_acquired(
         self, session: _SimShareSession, tp: TopicPartition, data: bytes, acquired: Any, asked_ms: float, epochs: tuple[int, int]
     ) -> None:
         now_ms = self.clock.now_ms()

@@ -311,7 +311,7 @@ class SimTransactor(SimClient):
             return
         is_commit = chance >= CRASH_PROBABILITY + ABORT_PROBABILITY
         if is_commit:
-            self._commit_asked()
+            self._mark_commit_requested()
         body: EndTxnRequest.Body = {
             "transactional_id": self.name,
             "producer_id": self._producer[0],
@@ -323,11 +323,11 @@ class SimTransactor(SimClient):
             if error:
                 # A commit may have succeeded before the producer was fenced, so its outcome is unknown. If the producer was aborting, the
                 # records definitely failed.
-                self._settle(Outcome.UNKNOWN if is_commit else Outcome.FAILED)
+                self._complete_sends(Outcome.UNKNOWN if is_commit else Outcome.FAILED)
                 self._refused(error, "committing" if is_commit else "aborting")
                 return
             self.ended += 1
-            self._settle(Outcome.OK if is_commit else Outcome.FAILED)
+            self._complete_sends(Outcome.OK if is_commit else Outcome.FAILED)
             if not self._adds_partitions:
                 self._producer = (response.producer_id, response.producer_epoch)
                 self._sequences.clear()
@@ -342,7 +342,7 @@ class SimTransactor(SimClient):
         """Called when the coordinator has confirmed the commit or abort."""
         self._pause()
 
-    def _commit_asked(self) -> None:
+    def _mark_commit_requested(self) -> None:
         now_ms = self.clock.now_ms()
         for sends in self._sends.values():
             for send in sends:
@@ -350,7 +350,7 @@ class SimTransactor(SimClient):
 
     # --- ends ------------------------------------------------------------------------------------------
 
-    def _settle(self, outcome: Outcome) -> None:
+    def _complete_sends(self, outcome: Outcome) -> None:
         for sends in self._sends.values():
             for send in sends:
                 send.outcome, send.done_ms = outcome, self.clock.now_ms()
@@ -359,7 +359,7 @@ class SimTransactor(SimClient):
     def _crash(self, outcome: Outcome) -> None:
         """Crash the producer and restart it with the same transactional id."""
         self._life += 1
-        self._settle(outcome)
+        self._complete_sends(outcome)
         self._coordinators.clear()
         self._later(self._initialize)
 

@@ -66,12 +66,12 @@ class Newcomer:
             return None
         self._stage = _Stage.HERE
         self._world.admit_broker(NEWCOMER_ID)
-        self._repeat(lambda: self._take_over(rng))
+        self._repeat(lambda: self._move_replicas_here(rng))
 
         def leave() -> None:
             if self._stage is _Stage.HERE:
                 self._stage = _Stage.LEAVING
-                self._repeat(self._give_back)
+                self._repeat(self._decommission_step)
 
         return leave
 
@@ -97,7 +97,7 @@ class Newcomer:
 
         again()
 
-    def _take_over(self, rng: Random) -> bool:
+    def _move_replicas_here(self, rng: Random) -> bool:
         image = self._world.image()
         broker = None if image is None else image.brokers.get(NEWCOMER_ID)
         if self._is_over or self._stage is not _Stage.HERE:
@@ -112,7 +112,7 @@ class Newcomer:
                 self.ask_reassignment(topic.name, index, list(dict.fromkeys(replicas)))
         return True
 
-    def _give_back(self) -> bool:
+    def _decommission_step(self) -> bool:
         """Perform one step of decommissioning the broker. Returns True when finished."""
         world = self._world
         if self._stage is _Stage.LEAVING:
@@ -154,14 +154,14 @@ class Newcomer:
     def _unregister(self) -> None:
         if self._world.ensemble_ids:
             # In ZooKeeper mode, no request is needed, because a broker is unregistered when its session ends.
-            self._repeat(self._clear_up)
+            self._repeat(self._move_remaining_replicas)
             return
 
         def answered(response: UnregisterBrokerResponse) -> bool:
             error = Errors(response.error_code)
             if error in (Errors.NONE, Errors.BROKER_ID_NOT_REGISTERED):
                 self._tell(f"broker {NEWCOMER_ID} is unregistered")
-                self._repeat(self._clear_up)
+                self._repeat(self._move_remaining_replicas)
                 return True
             if error not in TRY_AGAIN:
                 self._world.fail("unexpected refusal", f"UNREGISTER_BROKER: {error.name}")
@@ -169,7 +169,7 @@ class Newcomer:
 
         self._world.admin.request(ApiKey.UNREGISTER_BROKER, {"broker_id": NEWCOMER_ID}, answered, within_ms=600_000.0)
 
-    def _clear_up(self) -> bool:
+    def _move_remaining_replicas(self) -> bool:
         """Move away any replicas assigned to the broker after it stopped. Returns True when none remain."""
         if self._asking or self._move_away():
             return False

@@ -152,7 +152,7 @@ class WideNemesis(Nemesis):
 
     # --- the quorum ------------------------------------------------------------------------------------
 
-    def _is_quorum_whole(self, voters: frozenset[int]) -> bool:
+    def _are_all_voters_running(self, voters: frozenset[int]) -> bool:
         """Whether the voter set is non-empty, all voters are running, and none of them is also a broker."""
         world = self._world
         return bool(voters) and voters.isdisjoint(world.broker_ids) and all(world.nodes[voter_id].is_running for voter_id in voters)
@@ -166,7 +166,7 @@ class WideNemesis(Nemesis):
         """
         world, rng = self._world, Random(int(episode.amount))
         leader, voters = world.active_controller(), world.voter_ids()
-        if leader is None or not self._is_quorum_whole(voters):
+        if leader is None or not self._are_all_voters_running(voters):
             return None
         has_power = rng.random() < 0.5
         back_ms = rng.uniform(50.0, 1_000.0)
@@ -226,7 +226,7 @@ class WideNemesis(Nemesis):
         """Take down the leader while messages between voters are delayed, so that several voters become candidates concurrently."""
         world, rng = self._world, Random(int(episode.amount))
         leader, voters = world.active_controller(), world.voter_ids()
-        if leader is None or not self._is_quorum_whole(voters):
+        if leader is None or not self._are_all_voters_running(voters):
             return None
         links = list(combinations(sorted(voters), 2))
         for voter_id, other in links:
@@ -281,7 +281,7 @@ class WideNemesis(Nemesis):
             image = world.image()
             topic = None if image is None or self._is_over else image.topics_by_name.get(name)
             if topic is not None:
-                self._ask_reassignment(name, index, list(reversed(topic.partitions[index].replicas)))
+                self._request_reassignment(name, index, list(reversed(topic.partitions[index].replicas)))
 
         def unwatch() -> None:
             for check in watching:
@@ -345,7 +345,7 @@ class WideNemesis(Nemesis):
 
     # --- administration --------------------------------------------------------------------------------
 
-    def _ask_reassignment(self, topic: str, index: int, replicas: list[int]) -> None:
+    def _request_reassignment(self, topic: str, index: int, replicas: list[int]) -> None:
         self._newcomer.ask_reassignment(topic, index, replicas)
 
     def _delete_records(self, episode: Episode) -> Callable[[], None] | None:

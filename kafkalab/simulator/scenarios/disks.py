@@ -118,8 +118,8 @@ def torn_tail(stage: ScenarioStage) -> None:
             "broker 1 writes offsets 0 to 2 in leader epoch {first}, restarts, and writes offsets 3 to 5 in leader epoch {second}"
         ).format(first=first, second=second)
     )
-    _cut_after_a_kill(stage, partition, translatable("incomplete", "a batch"), _tear, 5)
-    _cut_after_a_kill(stage, partition, translatable("corrupt", "a batch"), _corrupt, 4)
+    _check_truncation_after_kill(stage, partition, translatable("incomplete", "a batch"), _tear_last_batch, 5)
+    _check_truncation_after_kill(stage, partition, translatable("corrupt", "a batch"), _corrupt, 4)
     answer = epoch_end(partition, 1, first)
     stage.check(answer == (Errors.NONE, first, 3), f"epoch {first} ends at 3; the response was {answer}")
     expect(3)
@@ -133,7 +133,7 @@ def torn_tail(stage: ScenarioStage) -> None:
     )
 
 
-def _cut_after_a_kill(
+def _check_truncation_after_kill(
     stage: ScenarioStage, partition: PartitionClient, what: str, damage: Callable[[ScenarioStage], int], end: int
 ) -> None:
     stage.kill(1)
@@ -170,7 +170,7 @@ def _end(content: bytes) -> int:
     return max(at + header.size_bytes for at, header in iter_headers(content))
 
 
-def _tear(stage: ScenarioStage) -> int:
+def _tear_last_batch(stage: ScenarioStage) -> int:
     """Truncate the last batch to half its length, and return its remaining size."""
     name, content = _log_file(stage)
     last, end = _last_batch(content), _end(content)

@@ -155,10 +155,10 @@ def changing_members(stage: ScenarioStage) -> None:
     """R20: unresponsive members, duplicate instance ids and mixed group protocols."""
     stage.create_assigned_topic(TOPIC, ((1, 2, 3), (2, 3, 1)))
     stage.look_at(group=GROUP)
-    _migrate(stage, _outlast_silent_member(stage))
+    _migrate(stage, _expire_silent_member(stage))
 
 
-def _outlast_silent_member(stage: ScenarioStage) -> _Member:
+def _expire_silent_member(stage: ScenarioStage) -> _Member:
     """Run a two-member group in which one member stops sending heartbeats. Returns the remaining member."""
     first, second = _Member(stage, "first", "reader-1"), _Member(stage, "second")
     _expect(stage, first.beat(), Errors.NONE, "the first member's heartbeat")
@@ -168,7 +168,7 @@ def _outlast_silent_member(stage: ScenarioStage) -> _Member:
 
     _expect(stage, second.beat(), Errors.NONE, "the second member's heartbeat")
     stage.check(not second.assigned, "the second member gets no partition that the first one owns")
-    _beat_until_assigned(stage, first, 1, "the first member has to give up one partition")
+    _heartbeat_until_assigned(stage, first, 1, "the first member has to give up one partition")
     _expect(stage, second.beat(), Errors.NONE, "the second member's heartbeat")
     stage.check(not second.assigned, "the second member waits until the first one has given up the partition")
     first.owned = set(first.assigned)
@@ -187,7 +187,7 @@ def _outlast_silent_member(stage: ScenarioStage) -> _Member:
     )
 
     began_s = stage.now_s
-    _beat_until_assigned(stage, second, 2, "the second member gets the unresponsive member's partition")
+    _heartbeat_until_assigned(stage, second, 2, "the second member gets the unresponsive member's partition")
     silent_s = stage.now_s - began_s
     stage.check(silent_s > SESSION_MS / 2000.0, f"the first member keeps its partition until its session ends, not only {silent_s:.1f} s")
     stage.tell(
@@ -209,7 +209,7 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     """Convert a single-member consumer group to a classic group and back."""
     classic = _ClassicMember(stage, "reader-2")
     classic.join()
-    _share(stage, member, classic)
+    _heartbeat_until_balanced(stage, member, classic)
     _expect_type(stage, "consumer")
     stage.tell(
         translatable(
@@ -234,7 +234,7 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     _expect(stage, classic.beat(), Errors.FENCED_INSTANCE_ID, "the heartbeat of the replaced member")
     stage.tell(translatable("a new classic member joins with the same instance ID, and the old member receives FENCED_INSTANCE_ID"))
 
-    _share(stage, _Member(stage, "third"), successor)
+    _heartbeat_until_balanced(stage, _Member(stage, "third"), successor)
     _expect_type(stage, "consumer")
     stage.tell(
         translatable(
@@ -243,7 +243,7 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     )
 
 
-def _share(stage: ScenarioStage, member: _Member, classic: _ClassicMember) -> None:
+def _heartbeat_until_balanced(stage: ScenarioStage, member: _Member, classic: _ClassicMember) -> None:
     """Send heartbeats from both group members until each member owns one partition. Each member applies the assignments that it
     receives.
     """
@@ -271,7 +271,7 @@ def _expect_type(stage: ScenarioStage, expected: str) -> None:
     stage.check(types == [expected], f"the group is listed as a {expected} group, not as {types}")
 
 
-def _beat_until_assigned(stage: ScenarioStage, member: _Member, count: int, what: str) -> None:
+def _heartbeat_until_assigned(stage: ScenarioStage, member: _Member, count: int, what: str) -> None:
     """Send heartbeats until the coordinator has assigned ``count`` partitions to the member."""
 
     def attempt() -> bool | None:

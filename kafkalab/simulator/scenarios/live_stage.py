@@ -112,7 +112,7 @@ class LiveStage(ScenarioStage):
             asking = dict(self._asking)
         for connection in asking.values():
             if connection is not None:
-                _hang_up(connection)
+                _disconnect(connection)
         self.lab.close()
         self._reader.close()
         for thread in asking:
@@ -236,7 +236,7 @@ def _read(connection: socket.socket, size: int) -> bytes:
     return bytes(pieces)
 
 
-def _hang_up(connection: socket.socket) -> None:
+def _disconnect(connection: socket.socket) -> None:
     try:
         connection.shutdown(socket.SHUT_RDWR)
     except OSError:

@@ -28,7 +28,7 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     """R24: a controller minority, a quorum restart, and catch-up from a snapshot."""
     partition = one_topic(stage, 1, 2, 3)
     partition.write(2)
-    old = _active(stage)
+    old = _wait_for_active_controller(stage)
     ally, *majority = (controller for controller in stage.controller_ids if controller != old)
     for node_id in (old, ally):
         for other in (*majority, *stage.broker_ids):
@@ -42,7 +42,7 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
         ).format(old=old, ally=ally, topic=LONELY)
     )
     stage.wait(lambda: stage.active_controller() in majority, "another controller is active")
-    new = _active(stage)
+    new = _wait_for_active_controller(stage)
     stage.create_assigned_topic(AGREED, ((1, 2, 3),))
     stage.tell(translatable("controller {new} becomes the active controller and creates topic {topic}").format(new=new, topic=AGREED))
     stage.heal()
@@ -63,22 +63,22 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     stage.tell(translatable("all controllers are killed, while the brokers keep running"))
     for controller in stage.controller_ids:
         stage.restart(controller)
-    active = _active(stage)
+    active = _wait_for_active_controller(stage)
     stage.wait(stage.is_settled, "all brokers are unfenced")
     partition.write(2)
     stage.check(stage.topic_id(TOPIC) is not None and stage.topic_id(AGREED) is not None, "all topics exist")
     stage.tell(
         translatable("all controllers restart, controller {active} becomes active, and all topics still exist").format(active=active)
     )
-    _left_behind(stage)
+    _lag_until_snapshot_needed(stage)
     partition.check_nothing_lost()
 
 
-def _left_behind(stage: ScenarioStage) -> None:
+def _lag_until_snapshot_needed(stage: ScenarioStage) -> None:
     """Keep a controller down until it needs a snapshot to catch up. This is the case once its log end offset is below the other
     controllers' log start offsets.
     """
-    active = _active(stage)
+    active = _wait_for_active_controller(stage)
     behind, *others = (controller for controller in stage.controller_ids if controller != active)
     stage.kill(behind)
     end = _log_end(stage, behind)
@@ -129,7 +129,7 @@ def _left_behind(stage: ScenarioStage) -> None:
     stage.wait(stage.is_settled, "all brokers are unfenced")
 
 
-def _active(stage: ScenarioStage) -> int:
+def _wait_for_active_controller(stage: ScenarioStage) -> int:
     stage.wait(lambda: stage.active_controller() is not None, "a controller is active")
     active = stage.active_controller()
     assert active is not None

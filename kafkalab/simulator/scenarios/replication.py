@@ -174,7 +174,7 @@ def elections_without_data(stage: ScenarioStage) -> None:
         partition.wait_leader(2)
         stage.restart(1)
         partition.wait_isr(1, 2, 3)
-        stage.ask_until(lambda: _prefer_first(stage, partition), "the preferred replica is elected")
+        stage.ask_until(lambda: _elect_preferred_leader(stage, partition), "the preferred replica is elected")
         partition.wait_leader(1)
         stage.tell(
             translatable(
@@ -212,7 +212,7 @@ def elections_without_data(stage: ScenarioStage) -> None:
     partition.check_equal(1, 2, 3)
 
 
-def _prefer_first(stage: ScenarioStage, partition: PartitionClient) -> bool | None:
+def _elect_preferred_leader(stage: ScenarioStage, partition: PartitionClient) -> bool | None:
     """Request a preferred leader election, as an administrator would. Returns True once the preferred replica is the leader."""
     topics: list[ElectLeadersRequest.TopicPartition.Body] = [{"topic": partition.topic, "partitions": [partition.index]}]
     response = stage.ask(2, ApiKey.ELECT_LEADERS, 2, {"election_type": 0, "topic_partitions": topics, "timeout": 10_000})

@@ -96,7 +96,7 @@ class SimStage(ScenarioStage):
 
     def close(self) -> None:
         for loop in list(self._asking):
-            self._hang_up(loop)
+            self._disconnect(loop)
         self.world.close()
 
     def execute(self, call: Call) -> Any:
@@ -198,7 +198,7 @@ class SimStage(ScenarioStage):
         def answered(response: Any | None) -> None:
             pending.finish(response)
             # Defer the close, so that it does not run in the connection's callback.
-            self.world.at(self.world.now_ms, lambda: self._hang_up(loop))
+            self.world.at(self.world.now_ms, lambda: self._disconnect(loop))
 
         loop.run(lambda: network.send(node_id, api_key, body, answered, timeout_ms=within_s * 1000.0, version=version))
         return pending
@@ -208,7 +208,7 @@ class SimStage(ScenarioStage):
         port = spec.broker_port or spec.controller_port
         return None if port is None else (spec.host, port)
 
-    def _hang_up(self, loop: SimLoop) -> None:
+    def _disconnect(self, loop: SimLoop) -> None:
         network = self._asking.pop(loop, None)
         if network is not None:
             # Close the connection gracefully. If the connection were reset, the ledger would assume that the client never read the last
@@ -237,13 +237,13 @@ class _SimFiles(NodeFiles):
         return self._storage.read(self._root / name)
 
     def write(self, name: str, content: bytes) -> None:
-        self._tampered()
+        self._mark_tampered()
         self._storage.replace(self._root / name, content)
 
     def remove(self, name: str) -> None:
-        self._tampered()
+        self._mark_tampered()
         self._storage.remove(self._root / name)
 
-    def _tampered(self) -> None:
+    def _mark_tampered(self) -> None:
         # The invariant checks treat this as a power loss, because committed records may now be missing from this disk.
         self._node.power_losses += 1

@@ -139,9 +139,9 @@ class SimClient:
         if self._metadata_under_way:
             return
         self._metadata_under_way = True
-        self.later(0.0, self._ask_metadata)
+        self.later(0.0, self._request_metadata)
 
-    def _ask_metadata(self) -> None:
+    def _request_metadata(self) -> None:
         body: MetadataRequest.Body = {
             "topics": [{"topic_id": None, "name": topic} for topic in self.topics],
             "allow_auto_topic_creation": False,
@@ -149,12 +149,12 @@ class SimClient:
         # The cached broker addresses may all be outdated, so occasionally fall back to a bootstrap address.
         if self.rng.random() < 0.2:
             self._brokers.clear()
-        self.ask(self.some_broker(), ApiKey.METADATA, body, self._learned, METADATA_TIMEOUT_MS)
+        self.ask(self.some_broker(), ApiKey.METADATA, body, self._on_metadata_response, METADATA_TIMEOUT_MS)
 
-    def _learned(self, response: MetadataResponse | None) -> None:
+    def _on_metadata_response(self, response: MetadataResponse | None) -> None:
         if response is None or not response.brokers:
             self._brokers.clear()
-            self.later(BACKOFF_MS * (0.5 + self.rng.random()), self._ask_metadata)
+            self.later(BACKOFF_MS * (0.5 + self.rng.random()), self._request_metadata)
             return
         self._metadata_under_way = False
         self._brokers = {broker.node_id: (broker.host, broker.port) for broker in response.brokers}

@@ -116,9 +116,9 @@ class SimCluster(SimEnvironment):
             rng=self.rng(f"node {spec.node_id}"),
             sink=self.sink,
             rules=self._rules,
-            broken=self._node_broken,
+            broken=self._on_node_failure,
         )
-        node.on_step = self._stepped
+        node.on_step = self._run_checks
         self.nodes[spec.node_id] = node
         return node
 
@@ -295,11 +295,11 @@ class SimCluster(SimEnvironment):
             node.kill()
         self.checks.clear()
 
-    def _stepped(self, node: SimNode) -> None:
+    def _run_checks(self, node: SimNode) -> None:
         for check in self.checks:
             check(node)
 
-    def _node_broken(self, node: SimNode, what: str, error: BaseException | None) -> None:
+    def _on_node_failure(self, node: SimNode, what: str, error: BaseException | None) -> None:
         kind = "broken invariant" if isinstance(error, AssertionError) else "error" if error is not None else "node gave up"
         detail = f"node {node.node_id}: {what}" if error is None else f"node {node.node_id}: {type(error).__name__}: {error} {what}"
         self.fail(kind, detail)

@@ -143,9 +143,9 @@ class SimEnvironment(ABC):
         if ip is None:
             self._client_machines += 1
             ip = f"10.1.{self._client_machines >> 8}.{self._client_machines & 255}"
-        return SimLoop(self.scheduler, self.network, CLIENTS, ip, self._client_raised)
+        return SimLoop(self.scheduler, self.network, CLIENTS, ip, self._on_client_exception)
 
-    def _client_raised(self, context: dict[str, Any]) -> None:
+    def _on_client_exception(self, context: dict[str, Any]) -> None:
         error = context.get("exception")
         if isinstance(error, SimulationFailed):
             self.failure = self.failure or error

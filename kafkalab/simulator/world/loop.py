@@ -148,7 +148,7 @@ class SimLoop:
         self.is_paused = False
         for task in list(self._tasks):
             task.cancel()
-        self.run(_nothing)
+        self.run(_noop)
         self.is_dead = True
         self._ready.clear()
         self._tasks.clear()
@@ -171,7 +171,7 @@ class SimLoop:
         handle = Handle(self.scheduler.now_ms, self, callback, args)
         if not self._ready and not self._is_running:
             # This call came from outside the loop, so schedule a loop iteration to run the callback.
-            self.scheduler.at(self.scheduler.now_ms, self, _nothing)
+            self.scheduler.at(self.scheduler.now_ms, self, _noop)
         self._ready.append(handle)
         return handle
 
@@ -253,7 +253,7 @@ class SimServer:
         self.loop.network.unbind(self)
 
 
-def _nothing() -> None:
+def _noop() -> None:
     pass
 
 

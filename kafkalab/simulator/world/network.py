@@ -90,19 +90,19 @@ class SimTransport(asyncio.Transport):
         if self._is_reading_paused:
             self._is_reading_paused = False
             if self._unread:
-                self.loop.call_soon(self._read_on)
+                self.loop.call_soon(self._deliver_unread)
 
     def is_reading(self) -> bool:
         return not self._is_reading_paused and not self.is_over
 
     def close(self) -> None:
         if not self.is_over:
-            self._let_go(None)
+            self._finish_close(None)
             self.pipe.send(_FIN, b"")
 
     def abort(self) -> None:
         if not self.is_over:
-            self._let_go(None)
+            self._finish_close(None)
             self.pipe.give_up()
 
     # --- the network's side ----------------------------------------------------------------------------
@@ -112,7 +112,7 @@ class SimTransport(asyncio.Transport):
         self._protocol = protocol
         protocol.connection_made(self)
         if self._unread:
-            self._read_on()
+            self._deliver_unread()
 
     def arrived(self, kind: int, data: bytes) -> None:
         """Handle a packet from the network."""
@@ -121,13 +121,13 @@ class SimTransport(asyncio.Transport):
                 # This endpoint has already discarded the connection, so it responds with a reset.
                 self.pipe.send(_RST, b"")
             return
-        self.loop.run(self._take, (kind, data))
+        self.loop.run(self._receive, (kind, data))
 
-    def _take(self, kind: int, data: bytes) -> None:
+    def _receive(self, kind: int, data: bytes) -> None:
         if self.is_over:
             return
         if kind == _RST:
-            self._let_go(ConnectionResetError("connection reset by peer"))
+            self._finish_close(ConnectionResetError("connection reset by peer"))
             return
         protocol = self._protocol
         if protocol is None or self._is_reading_paused or self._unread:
@@ -137,7 +137,7 @@ class SimTransport(asyncio.Transport):
         else:
             self._ended(protocol)
 
-    def _read_on(self) -> None:
+    def _deliver_unread(self) -> None:
         while self._unread and not self._is_reading_paused and not self.is_over:
             kind, data = self._unread.popleft()
             assert self._protocol is not None
@@ -155,7 +155,7 @@ class SimTransport(asyncio.Transport):
         self.is_over = True
         self._unread.clear()
 
-    def _let_go(self, error: Exception | None) -> None:
+    def _finish_close(self, error: Exception | None) -> None:
         self.is_over = True
         self._unread.clear()
         self._network.forget(self)
@@ -397,12 +397,12 @@ class SimNetwork:
             if attempt < SYN_RETRIES_MAX:
                 self.scheduler.at(self.scheduler.now_ms + SYN_RETRY_MS * 2**attempt, self.wire, self.connect, again)
             return
-        self.scheduler.at(self.scheduler.now_ms + self._late_ms(there), self.wire, self._accept, (again, source, target))
+        self.scheduler.at(self.scheduler.now_ms + self._delay_ms(there), self.wire, self._accept, (again, source, target))
 
     def _is_lost(self, link: _SimLink) -> bool:
         return link.fault is not None and link.fault.loss > 0 and self.rng.random() < link.fault.loss
 
-    def _late_ms(self, link: _SimLink) -> float:
+    def _delay_ms(self, link: _SimLink) -> float:
         return self.latency_ms() + (link.fault.late_ms(self.rng) if link.fault is not None else 0.0)
 
     def _refuse(self, loop: SimLoop, connected: asyncio.Future[Any], error: OSError) -> None:
@@ -435,7 +435,7 @@ class SimNetwork:
                 server_end.opened(server.protocol_factory())
 
         server.loop.run(accepted)
-        due_ms = self.scheduler.now_ms + self._late_ms(self.link(target, source))
+        due_ms = self.scheduler.now_ms + self._delay_ms(self.link(target, source))
         self.scheduler.at(due_ms, self.wire, self._established, (client_end, factory, connected))
 
     def _established(self, end: SimTransport, factory: Callable[[], asyncio.Protocol], connected: asyncio.Future[Any]) -> None:

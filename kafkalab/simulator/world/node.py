@@ -127,10 +127,10 @@ class SimNode:
         if self.is_dark:
             self.is_dark = False
             self._network.power_on(self.node_id)
-        loop = self.loop = SimLoop(self._scheduler, self._network, self.node_id, self.spec.host, self._raised)
+        loop = self.loop = SimLoop(self._scheduler, self._network, self.node_id, self.spec.host, self._handle_loop_exception)
         if self.on_step is not None:
             loop.on_step = partial(self.on_step, self)
-        machine = sim_machine(loop, Random(self._rng.getrandbits(64)), self.storage, self.offset_ms, self.lives, self._voted)
+        machine = sim_machine(loop, Random(self._rng.getrandbits(64)), self.storage, self.offset_ms, self.lives, self._notify_vote)
         loop.run(self._boot, (loop, machine))
 
     def _boot(self, loop: SimLoop, machine: Machine) -> None:
@@ -151,7 +151,7 @@ class SimNode:
         except NodeFailed as e:
             self._give_up(str(e))
 
-    def _voted(self, state: ElectionState) -> None:
+    def _notify_vote(self, state: ElectionState) -> None:
         if self.on_vote is not None:
             self.on_vote(self, state)
 
@@ -270,7 +270,7 @@ class SimNode:
         if self.lives == life and self.loop is not None:
             self._abandon()
 
-    def _raised(self, context: dict[str, Any]) -> None:
+    def _handle_loop_exception(self, context: dict[str, Any]) -> None:
         error = context.get("exception")
         if isinstance(error, ApiError) and error.error is Errors.KAFKA_STORAGE_ERROR and self.storage.faults.active:
             # Ignore the error. It results from an injected disk fault, which is handled elsewhere.

@@ -85,10 +85,10 @@ class Scheduler:
         self._sequence = sequence = self._sequence + 1
         heappush(self._heap, (when_ms, loop.tie, sequence, handle))
         if self.cancelled > CANCELLED_MAX and self.cancelled * 2 > len(self._heap):
-            self._clear()
+            self._purge_cancelled()
         return handle
 
-    def _clear(self) -> None:
+    def _purge_cancelled(self) -> None:
         self._heap[:] = [entry for entry in self._heap if entry[3].callback is not None]
         heapify(self._heap)
         self.cancelled = 0

@@ -246,7 +246,7 @@ class MemoryStorage:
         if self.background is None:
             synced(None)
         else:
-            self.background(_nothing, synced)
+            self.background(_noop, synced)
 
     def rename(self, old: Path, new: Path) -> None:
         self.check_change(old)
@@ -287,7 +287,7 @@ class MemoryStorage:
         self._sync_names(str(path))
 
     def _sync_names(self, directory: str) -> None:
-        self._note_names_synced(*self._unsynced_names(directory))
+        self._mark_names_synced(*self._unsynced_names(directory))
 
     def _unsynced_names(self, directory: str) -> tuple[list[_Inode], list[str]]:
         """Return the files and subdirectories whose directory entries have not been synced. They can disappear in a power loss."""
@@ -302,7 +302,7 @@ class MemoryStorage:
         ]
         return inodes, directories
 
-    def _note_names_synced(self, inodes: Iterable[_Inode], directories: Iterable[str]) -> None:
+    def _mark_names_synced(self, inodes: Iterable[_Inode], directories: Iterable[str]) -> None:
         for inode in inodes:
             inode.is_name_synced = True
             if inode.synced == len(inode.content):
@@ -333,7 +333,7 @@ class MemoryStorage:
                 if inode.synced < size <= len(inode.content):
                     inode.synced = size
             for made in names:
-                self._note_names_synced(*made)
+                self._mark_names_synced(*made)
 
         self.background(work, done)
 
@@ -410,5 +410,5 @@ class MemoryStorage:
             del self._directories[entry]
 
 
-def _nothing() -> None:
+def _noop() -> None:
     """A no-op background task. Its completion callback replaces the file."""

@@ -147,13 +147,13 @@ class SimWorld(SimCluster):
         """Make a log directory run out of space after ``free_bytes`` more bytes are written. Directories are numbered from 1. If no
         directory is given, all of the node's log directories are affected.
         """
-        self._disk(node_id, DiskFaultKind.FULL, directory, free_bytes)
+        self._inject_disk_fault(node_id, DiskFaultKind.FULL, directory, free_bytes)
 
     def break_disk(self, node_id: int, directory: int | None = None, *, kind: str = "broken") -> None:
         """Break a node's disk: ``broken``, ``read_only`` or ``vanished``."""
-        self._disk(node_id, DiskFaultKind(kind), directory, 0)
+        self._inject_disk_fault(node_id, DiskFaultKind(kind), directory, 0)
 
-    def _disk(self, node_id: int, kind: DiskFaultKind, directory: int | None, free_bytes: int) -> None:
+    def _inject_disk_fault(self, node_id: int, kind: DiskFaultKind, directory: int | None, free_bytes: int) -> None:
         node = self.nodes[node_id]
         paths = node.spec.directories if directory is None else (node.spec.directories[directory - 1],)
         node.set_disk_faults(tuple(DiskFault(kind, str(path), free_bytes) for path in paths))

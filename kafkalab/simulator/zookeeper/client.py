@@ -112,9 +112,9 @@ class SimZooKeeperUser:
         elif chance < 0.5:
             self._number += 1
             value, version = f"{self._name} {self._number}".encode(), self._seen[path] if chance < 0.15 else ANY_VERSION
-            client.set(path, value, partial(self._written, path, value, version), version=version)
+            client.set(path, value, partial(self._on_write_reply, path, value, version), version=version)
         elif chance < 0.85:
-            client.get(path, partial(self._read, path, -1, is_watching=True), self._notified)
+            client.get(path, partial(self._read, path, -1, is_watching=True), self._on_watch_event)
         else:
             client.sync(path, partial(self._synced, path, len(self._values[path]) - 1, self._ensemble.last_zxid >> COUNTER_BITS))
 
@@ -126,7 +126,7 @@ class SimZooKeeperUser:
         is_binding = not reply.error and server is not None and server.is_serving and server.zab.epoch == epoch
         self._client.get(path, partial(self._read, path, committed if is_binding else -1, is_watching=False))
 
-    def _written(self, path: str, value: bytes, version: int, reply: ZkReply) -> None:
+    def _on_write_reply(self, path: str, value: bytes, version: int, reply: ZkReply) -> None:
         self._pending -= 1
         if reply.stat is not None:
             self.acknowledged += 1
@@ -158,7 +158,7 @@ class SimZooKeeperUser:
             self._wrong("missed watch", f"got version {version} of {path}, and its watch at version {self._watched[path]} has not fired")
         self._seen[path] = version
 
-    def _notified(self, event: WatchEvent) -> None:
+    def _on_watch_event(self, event: WatchEvent) -> None:
         self._watched.pop(event.path, None)
 
     def _session_changed(self, change: SessionChange) -> None:

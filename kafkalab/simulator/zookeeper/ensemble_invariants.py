@@ -35,7 +35,7 @@ class EnsembleInvariants:
         self.last_zxid = 0
         self.on_commit: list[OnCommit] = []
         self._troubled_ms = 0.0
-        world.sink.watchers.append(self._heard)
+        world.sink.watchers.append(self._on_event)
         for sim in world.ensemble:
             sim.on_applied = self._applied
 
@@ -51,7 +51,7 @@ class EnsembleInvariants:
             and all(sim.server is not None and sim.server.is_serving for sim in world.ensemble)
         )
 
-    def _heard(self, event: Event) -> None:
+    def _on_event(self, event: Event) -> None:
         if isinstance(event, _TROUBLE):
             self._troubled_ms = self._world.now_ms
         if not isinstance(event, EnsembleLeaderElected):

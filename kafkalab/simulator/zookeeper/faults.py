@@ -80,7 +80,7 @@ class ZooKeeperNemesis(WideNemesis):
 
     # --- the ensemble ----------------------------------------------------------------------------------
 
-    def _hit_server(self, episode: Episode, hit: Callable[[int], None]) -> Callable[[], None]:
+    def _take_down_server(self, episode: Episode, hit: Callable[[int], None]) -> Callable[[], None]:
         """Take down a ZooKeeper server: the leader half of the time, and a random server otherwise."""
         world, rng = self._world, Random(int(episode.amount))
         node_id = (rng.random() < 0.5 and world.zookeeper_leader()) or rng.choice(world.ensemble_ids)
@@ -88,13 +88,13 @@ class ZooKeeperNemesis(WideNemesis):
         return self._down(node_id)
 
     def _kill_zookeeper(self, episode: Episode) -> Callable[[], None]:
-        return self._hit_server(episode, self._world.kill)
+        return self._take_down_server(episode, self._world.kill)
 
     def _stop_zookeeper(self, episode: Episode) -> Callable[[], None]:
-        return self._hit_server(episode, partial(self._world.stop, wait=False))
+        return self._take_down_server(episode, partial(self._world.stop, wait=False))
 
     def _power_loss_zookeeper(self, episode: Episode) -> Callable[[], None]:
-        return self._hit_server(episode, partial(self._world.power_loss, torn_tail=None))
+        return self._take_down_server(episode, partial(self._world.power_loss, torn_tail=None))
 
     def _blackout(self, episode: Episode) -> Callable[[], None] | None:
         """Cut power to all servers right after the leader's next commit. The leader restarts last."""

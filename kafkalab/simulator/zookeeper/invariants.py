@@ -45,7 +45,7 @@ class ZooKeeperInvariants(Invariants):
         """The node that last wrote ``/controller_epoch``."""
         self._has_marker = False
         """Whether ``/migration`` exists."""
-        self._look_at_leaders()
+        self._check_leaders()
 
     def _watch_quorum(self) -> None:
         self._quorum = QuorumInvariants(self._cluster, MetadataImage())
@@ -71,9 +71,9 @@ class ZooKeeperInvariants(Invariants):
         self.ensemble.check_trees()
         super().check_images()
 
-    def _look_at_leaders(self) -> None:
+    def _check_leaders(self) -> None:
         world = self.world
-        world.at(world.now_ms + LOOK_EVERY_MS, self._look_at_leaders)
+        world.at(world.now_ms + LOOK_EVERY_MS, self._check_leaders)
         dead = {sim.node_id for sim in world.kafka_nodes if sim.is_broker and not sim.is_alive}
         timeout_ms = float(world.nodes[1].spec.config[SESSION_TIMEOUT])
         if dead and len(dead) < len(world.broker_ids) and not self._has_marker and self.ensemble.is_calm_for(timeout_ms + MARGIN_MS):
@@ -99,20 +99,20 @@ class ZooKeeperInvariants(Invariants):
         self._of_tree = _image_of(records)
         if had_marker and not self._has_marker:
             self._is_handed_back = True
-            self._hand_over(to_zookeeper=True)
+            self._switch_metadata_store(to_zookeeper=True)
         if self.registrations.is_on_zookeeper:
             self._commit(_image_of(records))
 
     def publish(self, _delta: MetadataDelta, image: MetadataImage) -> None:
         """Called when the quorum has committed a batch."""
         if not self._is_handed_back and image.zk_migration_state in (IN_MIGRATION, POST_MIGRATION):
-            self._hand_over(to_zookeeper=False)
+            self._switch_metadata_store(to_zookeeper=False)
             if image.revision != self._revision:
                 self._revision = image.revision
                 self._commit(_image_of(image_records(image)))
         self.image.offset = image.offset
 
-    def _hand_over(self, *, to_zookeeper: bool) -> None:
+    def _switch_metadata_store(self, *, to_zookeeper: bool) -> None:
         if self.registrations.is_on_zookeeper != to_zookeeper:
             self.registrations.is_on_zookeeper = to_zookeeper
             # Partition states may differ right after the metadata is copied to KRaft. The copy also completes any leader elections that the

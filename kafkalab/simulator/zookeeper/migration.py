@@ -49,12 +49,12 @@ class SimMigration:
         """When the last step started."""
         self.awaited = ""
         """A description of what the migration is waiting for. Empty once the migration has finished."""
-        self._look()
+        self._poll()
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         self.awaited = next(self._script, "")
         if self.awaited:
-            self._world.at(self._world.now_ms + LOOK_MS, self._look)
+            self._world.at(self._world.now_ms + LOOK_MS, self._poll)
 
     def _run(self, rolls_back: bool) -> Iterator[str]:
         if rolls_back:
@@ -79,7 +79,7 @@ class SimMigration:
             tuple(sim.node_id for sim in self._world.ensemble),
         )
 
-    def _obstacle(self, move: MigrationMove) -> str:
+    def _blocking_reason(self, move: MigrationMove) -> str:
         awaited = awaited_state(self._modes())
         drivers = filter(None, (sim.node.migration_driver for sim in self._world.kafka_nodes if sim.node is not None))
         if awaited is not None and not any(has_reached(driver.state, awaited) for driver in drivers):
@@ -92,7 +92,7 @@ class SimMigration:
     def _make(self, move: MigrationMove) -> Iterator[str]:
         world = self._world
         due_ms = world.now_ms + self._rng.uniform(0.0, 2 * self._pause_ms)
-        while obstacle := "its next move" if world.now_ms < due_ms else self._obstacle(move):
+        while obstacle := "its next move" if world.now_ms < due_ms else self._blocking_reason(move):
             yield obstacle
         moved = [world.nodes[node_id] for node_id in move.node_ids or world.controller_ids]
         self.moved_ms = world.now_ms

@@ -82,7 +82,7 @@ class Case:
 
 def judge_baseline(run: Run) -> Case:
     """Evaluate whether the application works without a fault."""
-    ending = f"was still running after {run.duration_s:.1f} s" if run.status is None else _exited(run)
+    ending = f"was still running after {run.duration_s:.1f} s" if run.status is None else _describe_exit(run)
     if not run.has_connected:
         text = (
             f"The application never connected, and {ending}. It must read the cluster address from KAFKA_BOOTSTRAP_SERVERS, from "
@@ -111,17 +111,17 @@ def not_applicable(fault: Fault) -> Case:
 
 def judge(fault: AnyFault, run: Run, baseline: Run) -> Case:
     """Evaluate whether the application recovered from a fault."""
-    verdict, text = _without_strike(run, baseline) if run.strike is None else _after_strike(fault, run, run.strike, baseline)
+    verdict, text = _verdict_without_fault(run, baseline) if run.strike is None else _verdict_after_fault(fault, run, run.strike, baseline)
     return Case(fault.name, verdict, text if run.strike is None else f"{run.strike.text} {text}".rstrip(), run)
 
 
-def _without_strike(run: Run, baseline: Run) -> tuple[AuditVerdict, str]:
+def _verdict_without_fault(run: Run, baseline: Run) -> tuple[AuditVerdict, str]:
     if run.obstacle:
         return AuditVerdict.NOT_APPLICABLE, run.obstacle
     if run.status is not None:
         return (
             AuditVerdict.FAILED if run.status else AuditVerdict.NOT_APPLICABLE,
-            f"The application {_exited(run)}, before the fault could be injected.",
+            f"The application {_describe_exit(run)}, before the fault could be injected.",
         )
     if baseline.status is not None:
         return (
@@ -131,7 +131,7 @@ def _without_strike(run: Run, baseline: Run) -> tuple[AuditVerdict, str]:
     return AuditVerdict.NOT_APPLICABLE, f"The application sent no request that triggers this fault within {run.duration_s:.1f} s."
 
 
-def _after_strike(fault: AnyFault, run: Run, strike: Strike, baseline: Run) -> tuple[AuditVerdict, str]:
+def _verdict_after_fault(fault: AnyFault, run: Run, strike: Strike, baseline: Run) -> tuple[AuditVerdict, str]:
     later = f"{strike.watched_s:.1f} s after the fault"
     if run.status is None:
         if strike.recovery_s is None:
@@ -163,5 +163,5 @@ def _after_strike(fault: AnyFault, run: Run, strike: Strike, baseline: Run) -> t
     return AuditVerdict.NOT_APPLICABLE, f"{exited}: too early to tell whether it would {strike.work} again."
 
 
-def _exited(run: Run) -> str:
+def _describe_exit(run: Run) -> str:
     return f"exited with status {run.status} after {run.duration_s:.1f} s"

@@ -153,7 +153,7 @@ class Watch:
             return now_ms() >= self._fault_ended_ms + self._limit_ms
         if now_ms() < self._settled_ms + (self._limit_ms if self._missing_work(baseline) else 0):
             return False
-        return self._is_fed and self._has_drained()
+        return self._is_input_complete and self._has_drained()
 
     def _extend_if_catching_up(self) -> bool:
         """Extend the time limit if a slow application is still catching up. Otherwise, records that it has yet to process would be reported
@@ -173,7 +173,7 @@ class Watch:
             return now_ms() >= self._started_ms + self._limit_ms
         if not self._feed.partitions:
             return now_ms() >= began_ms + self._watch_ms
-        return self._is_fed and (self._idle_ms >= self._watch_ms or now_ms() >= self._fed_ms + self._limit_ms + self._watch_ms)
+        return self._is_input_complete and (self._idle_ms >= self._watch_ms or now_ms() >= self._fed_ms + self._limit_ms + self._watch_ms)
 
     def _has_drained(self) -> bool:
         """Whether the application has been idle for long enough to assume that it will not read or write any more records."""
@@ -192,7 +192,7 @@ class Watch:
         return self._idle_ms >= (self._watch_ms if is_input_committed else self._limit_ms)
 
     @property
-    def _is_fed(self) -> bool:
+    def _is_input_complete(self) -> bool:
         return self._feed.released == len(Stage) and not self._feed.is_writing
 
     @property
@@ -213,7 +213,7 @@ class Watch:
         if self._interrupted.is_set():
             raise Interrupted
         progress, host, ended_ms = self._progress, self._testbed.host, now_ms()
-        strike = self._strike(self._plan, ended_ms) if self._plan and self._testbed.description and not obstacle else None
+        strike = self._fault_result(self._plan, ended_ms) if self._plan and self._testbed.description and not obstacle else None
         records = None if obstacle else self._final_records(status)
         if status is not None:
             host.mark_applications_exited()
@@ -260,7 +260,7 @@ class Watch:
                 return
             self._testbed.client.pause(REFRESH_MS / 1000)
 
-    def _strike(self, plan: TrialPlan, ended_ms: float) -> Strike:
+    def _fault_result(self, plan: TrialPlan, ended_ms: float) -> Strike:
         progress = self._progress
         recovery_ms = None if progress.resumed_ms is None else progress.resumed_ms - progress.struck_ms
         if recovery_ms is not None and isinstance(plan.fault, Fault) and plan.fault.repeats:

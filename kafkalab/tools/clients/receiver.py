@@ -97,7 +97,7 @@ class Receiver(ClientHandle):
             if (error := message.error()) is None:
                 yield message
             else:
-                self._judge(error)
+                self._handle_error(error)
 
     def explain_no_records(self) -> str | None:
         """Explain why no records have arrived. Returns None if the cause is a connection problem."""
@@ -191,7 +191,7 @@ class Receiver(ClientHandle):
                 self._subscribe(matching)
         self._matches_at = time.monotonic() + MATCH_INTERVAL_S
 
-    def _judge(self, error: KafkaError) -> None:
+    def _handle_error(self, error: KafkaError) -> None:
         failure = failure_of(error)
         passes = failure.error is not None and failure.error.retriable and failure.error is not Errors.CORRUPT_MESSAGE
         if error.fatal() or not (passes or error.code() == KafkaError._MAX_POLL_EXCEEDED):

@@ -114,10 +114,10 @@ def producer_settings(properties: Mapping[str, str], hint: Hint) -> Settings:
     # The Java producer disables idempotence when other configs conflict with it, unless the user has explicitly enabled idempotence.
     is_possible = settings["acks"] in ("all", "-1") and settings.get("retries") != 0
     settings.setdefault("enable.idempotence", is_possible and number(properties, _IN_FLIGHT, 1) <= _IDEMPOTENT_IN_FLIGHT_MAX)
-    settings["queue.buffering.max.kbytes"] = _nearest(number(properties, "buffer.memory", 32 << 20) // 1024, range(1, INT_MAX))
+    settings["queue.buffering.max.kbytes"] = _clamp(number(properties, "buffer.memory", 32 << 20) // 1024, range(1, INT_MAX))
     settings["partitioner"] = "random" if is_true(properties, "partitioner.ignore.keys") else "murmur2_random"
     if (level := f"compression.{settings.get('compression.type')}.level") in properties:
-        settings["compression.level"] = _nearest(number(properties, level, -1, least=-INT_MAX), range(-1, 13))
+        settings["compression.level"] = _clamp(number(properties, level, -1, least=-INT_MAX), range(-1, 13))
     return settings
 
 
@@ -158,7 +158,7 @@ def _translate(properties: Mapping[str, str], own: Mapping[str, Rule], hint: Hin
             continue
         target, values = rule
         if isinstance(values, range):
-            settings[target or name] = _nearest(number(properties, name, 0, least=-1 if name in _MAY_BE_UNSET else 0), values)
+            settings[target or name] = _clamp(number(properties, name, 0, least=-1 if name in _MAY_BE_UNSET else 0), values)
         elif values and text.strip().lower() not in values:
             raise invalid(name, text, f"String must be one of: {', '.join(values)}")
         else:
@@ -176,5 +176,5 @@ def _security(properties: Mapping[str, str]) -> Mapping[str, str]:
         return security_of(properties).librdkafka()
 
 
-def _nearest(value: int, allowed: range) -> int:
+def _clamp(value: int, allowed: range) -> int:
     return max(allowed.start, min(value, allowed[-1]))

@@ -75,14 +75,14 @@ def alter(call: ToolCall, kind: str, name: str, changes: Changes) -> None:
     try:
         alter_configs(call.client, resource, name, *changes)
     except BrokerError as e:
-        raise refusal(e.error, e.message, hint=_cause(call, resource, name, changes, e.error)) from e
+        raise refusal(e.error, e.message, hint=_error_hint(call, resource, name, changes, e.error)) from e
     if resource is Resource.BROKER:
         # A misspelled config name does not cause an error, because brokers accept unknown names for use by plugins. Check for hints even on
         # success.
-        call.hint(_cause(call, resource, name, changes, Errors.NONE))
+        call.hint(_error_hint(call, resource, name, changes, Errors.NONE))
 
 
-def _cause(call: ToolCall, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
+def _error_hint(call: ToolCall, resource: Resource, name: str, changes: Changes, error: Errors) -> str | None:
     from kafkalab.tools.config_hints import config_hint
 
     if error is Errors.UNKNOWN_TOPIC_OR_PARTITION and not isinstance(call.client, ControllerClient):

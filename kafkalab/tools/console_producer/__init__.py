@@ -111,7 +111,7 @@ class _Session:
         self._ended = threading.Event()
 
     def run(self, line_format: LineFormat) -> None:
-        reporter = threading.Thread(target=self._report, name="kafkalab-deliveries", daemon=True)
+        reporter = threading.Thread(target=self._poll_deliveries, name="kafkalab-deliveries", daemon=True)
         reporter.start()
         try:
             # If a signal interrupts the input, the incomplete line is not sent.
@@ -149,13 +149,13 @@ class _Session:
         except ToolError as e:
             if e is self._sender.failure:
                 raise
-            self._note_failure(key, value, e)
+            self._record_failure(key, value, e)
         if self._is_sync:
             self._sender.flush()
             if self._last_failure is not None:
                 raise self._last_failure
 
-    def _report(self) -> None:
+    def _poll_deliveries(self) -> None:
         while not self._is_sync and not self._ended.wait(REPORT_INTERVAL_S):
             with suppress(OSError):  # Ignore a closed pipe here, because the main thread also detects it.
                 self._sender.client.poll(0)
@@ -165,11 +165,11 @@ class _Session:
         if error is not None:
             failure = failure_of(error)
             self._is_in_doubt |= failure.error in _AFTER_A_POSSIBLE_APPEND
-            self._note_failure(message.key(), message.value(), failure)
+            self._record_failure(message.key(), message.value(), failure)
         elif self._call.is_json:
             self._call.data({"topic": message.topic(), "partition": message.partition(), "offset": message.offset()})
 
-    def _note_failure(self, key: bytes | None, value: bytes | None, failure: ToolError) -> None:
+    def _record_failure(self, key: bytes | None, value: bytes | None, failure: ToolError) -> None:
         self._failed += 1
         self._last_failure = failure
         if not self._is_sync:

@@ -54,7 +54,7 @@ class LineFormat:
         of_headers = [name for name in _SEPARATORS if name.startswith("headers.")]
         for first, second in (*itertools.combinations(of_headers, 2), *itertools.product(["null.marker"], _SEPARATORS)):
             if marks.get(first) == marks[second]:
-                raise _mistake(f"{first} and {second} may not be equal")
+                raise _parse_error(f"{first} and {second} may not be equal")
 
     def parse(self, line: str, number: int) -> tuple[bytes | None, bytes | None, Headers]:
         """Parse a line into its key, value and headers."""
@@ -73,14 +73,14 @@ class LineFormat:
             return None, start
         shown = {"\t": "a tab", "\\t": "a backslash and a t, not a tab"}.get(mark, f"'{mark}'")
         hint = f"{name} is {shown}. Lines before this one were sent; --reader-property ignore.error=true sends such lines too."
-        raise _mistake(f"No {name.replace('.', ' ')} found on line number {number}: '{line}'", hint)
+        raise _parse_error(f"No {name.replace('.', ' ')} found on line number {number}: '{line}'", hint)
 
     def _header(self, pair: str, number: int) -> tuple[str, bytes | None]:
         mark = self._marks["headers.key.separator"]
         if (end := pair.find(mark)) < 0 and not self._is_lenient:
-            raise _mistake(f"No header key separator found in pair '{pair}' on line number {number}")
+            raise _parse_error(f"No header key separator found in pair '{pair}' on line number {number}")
         if end >= 0 and pair[:end] == self._null:
-            raise _mistake(f"Header keys should not be equal to the null marker '{self._null}' as they can't be null")
+            raise _parse_error(f"Header keys should not be equal to the null marker '{self._null}' as they can't be null")
         name, value = (pair, None) if end < 0 else (pair[:end], pair[end + len(mark) :])
         return _UNDECODED.sub("\ufffd", name), self._bytes(value)
 
@@ -88,5 +88,5 @@ class LineFormat:
         return None if text is None or text == self._null else text.encode("utf-8", "surrogateescape")
 
 
-def _mistake(message: str, hint: str | None = None) -> ToolError:
+def _parse_error(message: str, hint: str | None = None) -> ToolError:
     return ToolError(_UNDECODED.sub("\ufffd", message), hint=hint, exception="org.apache.kafka.common.KafkaException")

@@ -70,7 +70,7 @@ class DumpOptions:
 
 
 @dataclass(slots=True)
-class _Findings:
+class _DumpErrors:
     """Collects the errors found in each file. They are printed at the end, as in Kafka's tool."""
 
     index_mismatches: dict[Path, list[tuple[int, int]]] = field(default_factory=lambda: defaultdict(list))
@@ -92,17 +92,17 @@ class _Dump:
         self._options = options
         self._out = out
         self._errors = errors
-        self._found = _Findings()
+        self._found = _DumpErrors()
         self._file = ""
 
     def run(self) -> int:
         if not self._options.files:
-            self._complain("--files requires at least one file")
+            self._print_error("--files requires at least one file")
             return EXIT_USAGE
         for path in self._options.files:
             if path.is_dir() and not any(_expand([path])):
                 self._found.unreadable = True
-                self._complain(f"{path}: this directory contains no Kafka files")
+                self._print_error(f"{path}: this directory contains no Kafka files")
         for path in _expand(self._options.files):
             self._file = str(path)
             self._say(f"Dumping {path}")
@@ -110,8 +110,8 @@ class _Dump:
                 self._dump(path)
             except (OSError, StorageError) as error:
                 self._found.unreadable = True
-                self._complain(f"{path}: {error.strerror or error}" if isinstance(error, OSError) else str(error))
-        self._tell_findings()
+                self._print_error(f"{path}: {error.strerror or error}" if isinstance(error, OSError) else str(error))
+        self._report_errors()
         found = self._found
         # Offset gaps are printed but do not count as errors, because compaction creates them.
         is_broken = found.broken or found.index_mismatches or found.time_mismatches or found.times_out_of_order or found.times_not_in_log
@@ -127,10 +127,10 @@ class _Dump:
         if self._options.as_json:
             line = json.dumps({"file": self._file, "type": kind, **{_json_name(name): value for name, value in fields.items()}})
         else:
-            line = indent + " ".join(map(_words, fields, fields.values())) if fields else ""
+            line = indent + " ".join(map(_format_field, fields, fields.values())) if fields else ""
         self._out.write(escape_controls(line, self._out) + "\n")
 
-    def _complain(self, line: str) -> None:
+    def _print_error(self, line: str) -> None:
         self._errors.write(escape_controls(line, self._errors) + "\n")
 
     def _dump(self, path: Path) -> None:
@@ -156,7 +156,7 @@ class _Dump:
             self._dump_producers(path)
         else:
             _must_exist(path)
-            self._complain(f"Ignoring unknown file {path}")
+            self._print_error(f"Ignoring unknown file {path}")
 
     # --- small files --------------------------------------------------------------------------------
 
@@ -272,7 +272,7 @@ class _Dump:
                     self._row("record", self._record_fields(batch, record, decode if prints else None), "| ")
             except ApiError as error:
                 self._found.unreadable = True
-                self._complain(f"{path}, position {batch.position}: {error.message}")
+                self._print_error(f"{path}, position {batch.position}: {error.message}")
         trailing = path.stat().st_size - end
         if trailing > 0 and options.max_bytes is None:
             self._found.broken = True
@@ -309,7 +309,7 @@ class _Dump:
 
     # --- the end ------------------------------------------------------------------------------------
 
-    def _tell_findings(self) -> None:
+    def _report_errors(self) -> None:
         found = self._found
         self._tell("Mismatches in :{}", "  Index offset: {}, log offset: {}", found.index_mismatches)
         self._tell("Found timestamp mismatch in :{}", "  Index timestamp: {}, log timestamp: {}", found.time_mismatches)
@@ -321,9 +321,9 @@ class _Dump:
 
     def _tell(self, headline: str, line: str, pairs_by_path: dict[Path, list[tuple[int, int]]]) -> None:
         for path, pairs in pairs_by_path.items():
-            self._complain(headline.format(path.absolute()))
+            self._print_error(headline.format(path.absolute()))
             for pair in pairs:
-                self._complain(line.format(*pair))
+                self._print_error(line.format(*pair))
 
 
 # --- text --------------------------------------------------------------------------------------------
@@ -358,7 +358,7 @@ def _time_name(batch: StoredBatch) -> str:
     return "LogAppendTime" if batch.header.is_log_append_time else "CreateTime"
 
 
-def _words(name: str, value: object) -> str:
+def _format_field(name: str, value: object) -> str:
     """Format a field as in Kafka's output."""
     if name in ("deleteHorizonMs", "currentTxnFirstOffset"):
         return f"{name}: OptionalLong.empty" if value is None else f"{name}: OptionalLong[{value}]"

@@ -61,7 +61,7 @@ class _Segment:
         return (
             f"RemoteLogSegmentMetadata{{{self.segment}, startOffset={self.start_offset}, endOffset={self.end_offset}, "
             f"brokerId={self.broker_id}, maxTimestampMs={self.max_timestamp_ms}, eventTimestampMs={self.event_ms}, "
-            f"segmentLeaderEpochs={{{epochs}}}, segmentSizeInBytes={self.size_bytes}, {_condition(self)}, "
+            f"segmentLeaderEpochs={{{epochs}}}, segmentSizeInBytes={self.size_bytes}, {_format_state(self)}, "
             f"txnIdxEmpty={str(self.is_txn_index_empty).lower()}}}"
         )
 
@@ -75,7 +75,7 @@ class _Update:
     state: int = _f("int8")
 
     def __str__(self) -> str:
-        return f"RemoteLogSegmentMetadataUpdate{{{self.segment}, {_condition(self)}, {_origin(self)}}}"
+        return f"RemoteLogSegmentMetadataUpdate{{{self.segment}, {_format_state(self)}, {_format_origin(self)}}}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,7 +87,7 @@ class _Deletion:
 
     def __str__(self) -> str:
         state = _PARTITION_STATES.get(self.state, self.state)
-        return f"RemotePartitionDeleteMetadata{{topicPartition={self.partition}, state={state}, {_origin(self)}}}"
+        return f"RemotePartitionDeleteMetadata{{topicPartition={self.partition}, state={state}, {_format_origin(self)}}}"
 
 
 _BY_HEAD: Final[dict[bytes, type]] = {b"\1\0\0": _Segment, b"\1\1\0": _Update, b"\1\2\0": _Deletion}
@@ -104,10 +104,10 @@ def remote_metadata_text(data: bytes) -> str:
     return str(read_with(compile_reader(layout_of_record(kind, 0)), data, len(head))[0])
 
 
-def _condition(record: _Segment | _Update) -> str:
+def _format_state(record: _Segment | _Update) -> str:
     custom = "Optional.empty" if record.custom is None else f"Optional[CustomMetadata{{{len(record.custom)} bytes}}]"
     return f"customMetadata={custom}, state={_SEGMENT_STATES.get(record.state, record.state)}"
 
 
-def _origin(record: _Update | _Deletion) -> str:
+def _format_origin(record: _Update | _Deletion) -> str:
     return f"eventTimestampMs={record.event_ms}, brokerId={record.broker_id}"

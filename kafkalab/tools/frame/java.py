@@ -37,13 +37,13 @@ def show(value: object) -> str:
     if isinstance(value, bool):
         return str(value).lower()
     if isinstance(value, float):
-        return _show_double(value)
+        return _format_double(value)
     if isinstance(value, list):
         return f"[{', '.join(map(show, value))}]"
     return str(value)
 
 
-def _show_double(value: float) -> str:
+def _format_double(value: float) -> str:
     if value == 0 or 1e-3 <= abs(value) < 1e7:
         return repr(value)
     from decimal import Decimal

@@ -24,7 +24,7 @@ REGISTRY_VARIABLE: Final = "KAFKALAB_SERVERS"
 """The environment variable that overrides the directory in which running nodes are registered. Jobs that run as the same user can set
 different directories to avoid stopping each other's nodes.
 """
-_LISTED: Final = "kafkalab-server"
+_MARKER_FILE: Final = "kafkalab-server"
 """A marker file that a node creates after it has locked its registry directory. Other processes must not try to acquire that lock until
 this file exists.
 """
@@ -53,7 +53,7 @@ class Registration:
         self._folder = _registry() / secrets.token_hex(8)
         self._folder.mkdir(mode=0o700, parents=True)
         self._lock = DirLock(self._folder, f"{node_id} {','.join(sorted(roles))}")
-        (self._folder / _LISTED).touch()
+        (self._folder / _MARKER_FILE).touch()
 
     def request(self) -> StopRequest | None:
         """Return the pending stop request, or None if the node has not been asked to stop."""
@@ -86,7 +86,7 @@ class RunningNode(NamedTuple):
 
 def running_nodes() -> list[RunningNode]:
     """Return all running nodes, sorted by id. Stale entries left by killed nodes are removed."""
-    found = (_node_in(marker.parent) for marker in _registry().glob(f"*/{_LISTED}"))
+    found = (_node_in(marker.parent) for marker in _registry().glob(f"*/{_MARKER_FILE}"))
     return sorted((node for node in found if node is not None), key=lambda node: node.node_id)
 
 
@@ -106,6 +106,6 @@ def _node_in(folder: Path) -> RunningNode | None:
 def _remove(folder: Path) -> None:
     """Delete a node's registry entry. Only known files are deleted, and the directory is removed only if it is then empty."""
     with suppress(OSError):  # Another process has the lock file open and will remove the entry later.
-        for name in (*StopRequest, LOCK_FILE, _LISTED):
+        for name in (*StopRequest, LOCK_FILE, _MARKER_FILE):
             (folder / name).unlink(missing_ok=True)
         folder.rmdir()

@@ -45,7 +45,7 @@ def create(call: ToolCall) -> None:
     if result.error_code == Errors.TOPIC_ALREADY_EXISTS and call.has("if-not-exists"):
         call.data({"topic": name, "created": False})
     elif result.error_code:
-        raise refusal(result.error_code, result.error_message, hint=_cause(call, result.error_code, configs))
+        raise refusal(result.error_code, result.error_message, hint=_error_hint(call, result.error_code, configs))
     else:
         call.print(f"Created topic {name}.", {"topic": name, "created": True}, style="good")
 
@@ -65,7 +65,7 @@ def alter(call: ToolCall) -> None:
     results = call.client.ask_controller(ApiKey.CREATE_PARTITIONS, body, "results").results
     for result in sorted(results, key=lambda result: bool(result.error_code)):
         if result.error_code:
-            raise refusal(result.error_code, result.error_message, hint=_cause(call, result.error_code, {}))
+            raise refusal(result.error_code, result.error_message, hint=_error_hint(call, result.error_code, {}))
         call.data({"topic": result.name, "partitions": count})
 
 
@@ -100,7 +100,7 @@ def _configs(call: ToolCall) -> dict[str, str]:
     return {key.strip(): value.strip() for key, value in pairs}
 
 
-def _cause(call: ToolCall, error_code: int, configs: Mapping[str, str]) -> str | None:
+def _error_hint(call: ToolCall, error_code: int, configs: Mapping[str, str]) -> str | None:
     if error_code == Errors.INVALID_CONFIG:
         from kafkalab.tools.config_hints import config_hint
 

@@ -65,7 +65,7 @@ def describe(call: ToolCall) -> None:
     if not topics:
         return
     if with_id is None and client.retry(lambda: client.version(None, ApiKey.DESCRIBE_TOPIC_PARTITIONS)) is not None:
-        partitions = _with_eligible_leaders(client, topics, call.number("partition-size-limit-per-response", PAGE_PARTITIONS))
+        partitions = _describe_with_elr(client, topics, call.number("partition-size-limit-per-response", PAGE_PARTITIONS))
     else:
         partitions = {
             name: [_Partition(partition.partition, partition.leader, partition.replicas, partition.isr) for partition in topic.partitions]
@@ -82,7 +82,7 @@ def describe(call: ToolCall) -> None:
         _print_topic(call, topics[name], present, entries_of(configs[name]))
 
 
-def _with_eligible_leaders(client: ToolClient, names: Collection[str], limit: int) -> dict[str, list[_Partition]]:
+def _describe_with_elr(client: ToolClient, names: Collection[str], limit: int) -> dict[str, list[_Partition]]:
     partitions: dict[str, list[_Partition]] = {name: [] for name in names}
     for topic in described_topics(client.ask, names, limit):
         check(topic.error_code)

@@ -78,7 +78,9 @@ class ShellSession:
         """Send a request and return the reply. The result is CONNECTION_LOSS if no server responds."""
         answer: Future[ZkReply] = Future()
         if self.wait_for_server():
-            self._loop.call_soon_threadsafe(self._client.request, request, answer.set_result, self._watched if request.watch else None)
+            self._loop.call_soon_threadsafe(
+                self._client.request, request, answer.set_result, self._on_watch_event if request.watch else None
+            )
             deadline = time.monotonic() + self._timeout_s
             while not self._is_refused and time.monotonic() < deadline:
                 try:
@@ -103,12 +105,12 @@ class ShellSession:
             ended = threading.Event()
             self._loop.call_soon_threadsafe(self._client.close, ended.set)
             ended.wait(CONNECT_WAIT_S)
-        asyncio.run_coroutine_threadsafe(self._hang_up(), self._loop).result()
+        asyncio.run_coroutine_threadsafe(self._disconnect(), self._loop).result()
         self._loop.call_soon_threadsafe(self._loop.stop)
         self._thread.join()
         self._loop.close()
 
-    async def _hang_up(self) -> None:
+    async def _disconnect(self) -> None:
         self._client.abort()
         await asyncio.gather(*asyncio.all_tasks() - {asyncio.current_task()}, return_exceptions=True)
         # Yield once, because the sockets close on the next event loop iteration.
@@ -119,7 +121,7 @@ class ShellSession:
         self._on_event(_STATES.get(change, "SyncConnected"), "None", "null")
         self._is_connected = self._client.is_connected
 
-    def _watched(self, event: WatchEvent) -> None:
+    def _on_watch_event(self, event: WatchEvent) -> None:
         self._on_event("SyncConnected", _EVENTS.get(event.type, str(event.type)), event.path)
 
     def _refused(self) -> None:

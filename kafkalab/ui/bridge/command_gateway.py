@@ -161,7 +161,7 @@ class CommandGateway(QObject):
         self.why_not: Callable[[], str] = str
         """A callback that explains why the app is currently rejecting all commands. It returns an empty string if commands are allowed."""
         # Use a queued connection, because the signal is emitted by worker threads and handled in the Qt thread.
-        self._settled.connect(self._settle, Qt.ConnectionType.QueuedConnection)
+        self._settled.connect(self._complete, Qt.ConnectionType.QueuedConnection)
 
     # --- the cluster ---------------------------------------------------------------------------
 
@@ -221,15 +221,15 @@ class CommandGateway(QObject):
 
     def start_workload(self) -> SubmittedCommand:
         """Start the demo traffic: a producer and two consumer groups."""
-        return self._run("start_workload", Link.cluster(), tr("Start the demo traffic"), lambda: self._need_traffic().start())
+        return self._run("start_workload", Link.cluster(), tr("Start the demo traffic"), lambda: self._ensure_traffic().start())
 
     def start_workload_if_unused(self) -> SubmittedCommand:
         """Start the demo traffic unless the cluster has user data."""
-        return self._run("start_workload", Link.cluster(), tr("Start the demo traffic"), lambda: self._need_traffic().start_if_unused())
+        return self._run("start_workload", Link.cluster(), tr("Start the demo traffic"), lambda: self._ensure_traffic().start_if_unused())
 
     def stop_workload(self) -> SubmittedCommand:
         """Stop the demo traffic."""
-        return self._run("stop_workload", Link.cluster(), tr("Stop the demo traffic"), lambda: self._need_traffic().stop())
+        return self._run("stop_workload", Link.cluster(), tr("Stop the demo traffic"), lambda: self._ensure_traffic().stop())
 
     def set_workload_rate(self, records_per_s: float) -> SubmittedCommand:
         """Set the target rate, in records per second."""
@@ -237,13 +237,13 @@ class CommandGateway(QObject):
             "set_workload_rate",
             Link.cluster(),
             tr("Change the demo traffic rate"),
-            lambda: self._need_traffic().set_rate(records_per_s),
+            lambda: self._ensure_traffic().set_rate(records_per_s),
         )
 
     def set_workload_acks(self, acks: str) -> SubmittedCommand:
         """Set ``acks``: ``0``, ``1`` or ``all``."""
         return self._run(
-            "set_workload_acks", Link.cluster(), tr("Change acks for the demo traffic"), lambda: self._need_traffic().set_acks(acks)
+            "set_workload_acks", Link.cluster(), tr("Change acks for the demo traffic"), lambda: self._ensure_traffic().set_acks(acks)
         )
 
     @property
@@ -255,7 +255,7 @@ class CommandGateway(QObject):
         """The status of the demo traffic, or None before its first start."""
         return None if self._traffic is None else self._traffic.status()
 
-    def _need_traffic(self) -> Traffic:
+    def _ensure_traffic(self) -> Traffic:
         if self._traffic is None:
             if self._traffic_factory is None:
                 raise HostError(tr("Demo traffic is not available in this window."))
@@ -296,10 +296,10 @@ class CommandGateway(QObject):
             failure = CommandFailure(text, refusal, "", None, "")
             self._settled.emit(CommandResult(command, 0.0, failure))
         else:
-            self._workers.submit(self._carry_out, command, act)
+            self._workers.submit(self._execute, command, act)
         return command
 
-    def _carry_out(self, command: SubmittedCommand, act: Callable[[], object]) -> None:
+    def _execute(self, command: SubmittedCommand, act: Callable[[], object]) -> None:
         begun = time.perf_counter()
         failure: CommandFailure | None = None
         value = None
@@ -314,7 +314,7 @@ class CommandGateway(QObject):
             )
         self._settled.emit(CommandResult(command, (time.perf_counter() - begun) * 1000, failure, value))
 
-    def _settle(self, result: CommandResult) -> None:
+    def _complete(self, result: CommandResult) -> None:
         self._under_way.pop(result.command.number, None)
         self.finished.emit(result)
         self.busy_changed.emit(len(self._under_way))

@@ -83,23 +83,23 @@ class LessonCourse(QObject):
 
     def title_of(self, lesson_id: str) -> str:
         """A lesson's title, or an empty string if there is no such lesson."""
-        return "" if (entry := self._named(lesson_id)) is None else entry.title
+        return "" if (entry := self._find_lesson(lesson_id)) is None else entry.title
 
     def leads_to(self, lesson_id: str) -> bool:
         """Whether to show a link to a lesson. A link to the current lesson is hidden, because following it would discard the learner's
         progress.
         """
-        return self._named(lesson_id) not in (None, self.current)
+        return self._find_lesson(lesson_id) not in (None, self.current)
 
     def open(self, lesson_id: str) -> None:
         """Start the lesson with the given id, if it exists."""
-        if (entry := self._named(lesson_id)) is not None:
+        if (entry := self._find_lesson(lesson_id)) is not None:
             self.start_asked.emit(entry)
 
     def _progress(self) -> LessonProgress:
         return LessonProgress(Path(self._settings.path).with_name(FILE_NAME))
 
-    def _named(self, lesson_id: str) -> LessonEntry | None:
+    def _find_lesson(self, lesson_id: str) -> LessonEntry | None:
         """Find a lesson by id. If a teacher's lesson is open, the teacher's directory is searched before the built-in lessons."""
         near = [] if self.current is None else self.series_of(self.current)
         return next((lesson for lesson in (*near, *self.own) if lesson.id == lesson_id), None)

@@ -72,7 +72,7 @@ class EventPump(QObject):
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
         self._timer.setInterval(PUMP_INTERVAL_MS)
         self._timer.timeout.connect(self.pump_once)
-        self._news_came.connect(self._take_news, Qt.ConnectionType.QueuedConnection)
+        self._news_came.connect(self._on_telemetry, Qt.ConnectionType.QueuedConnection)
         self._stopped = threading.Event()
         self._signalling = threading.Lock()
 
@@ -82,7 +82,10 @@ class EventPump(QObject):
         self._timer.start()
         self._stopped = threading.Event()
         threading.Thread(
-            target=_signal_news, args=(self._reader, self._news_came, self._stopped, self._signalling), name="kafkalab-news", daemon=True
+            target=_wait_for_telemetry,
+            args=(self._reader, self._news_came, self._stopped, self._signalling),
+            name="kafkalab-news",
+            daemon=True,
         ).start()
 
     def stop(self) -> None:
@@ -111,12 +114,12 @@ class EventPump(QObject):
         elif self._timer.interval() != PUMP_INTERVAL_MS:
             self._timer.setInterval(PUMP_INTERVAL_MS)
 
-    def _take_news(self) -> None:
+    def _on_telemetry(self) -> None:
         if self.is_running and self._quiet >= IDLE_AFTER:
             self.pump_once()
 
 
-def _signal_news(reader: HubReader, news_came: SignalInstance, stopped: threading.Event, signalling: threading.Lock) -> None:
+def _wait_for_telemetry(reader: HubReader, news_came: SignalInstance, stopped: threading.Event, signalling: threading.Lock) -> None:
     """Wait for new telemetry on a background thread, and notify the Qt thread when any arrives.
 
     This function holds no reference to the :class:`EventPump`, because the pump must be deleted in the Qt thread and may be deleted as soon

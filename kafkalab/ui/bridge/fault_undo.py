@@ -43,7 +43,7 @@ class FaultUndo(QObject):
         # Skip commands that the undo stack itself issued. Those commands can be recognized because they always have a result callback.
         if command.asked is not None and command.on_result is None:
             calls = command.asked.calls if isinstance(command.asked, Several) else [command.asked]
-            self._ways_back[command.number] = [back for step in calls for back in _reverse(step, self._cluster)]
+            self._ways_back[command.number] = [back for step in calls for back in _undo_calls(step, self._cluster)]
 
     def _finished(self, result: CommandResult) -> None:
         command = result.command
@@ -53,7 +53,7 @@ class FaultUndo(QObject):
             self._stack.push(command.text, Several(back, words, "; ".join(step.python for step in back)), command.asked)
 
 
-def _reverse(asked: Call, cluster: ClusterModel) -> Iterator[Call]:
+def _undo_calls(asked: Call, cluster: ClusterModel) -> Iterator[Call]:
     """Yield the calls that would undo the ``asked`` call and restore the current state. Yields no calls if ``asked`` is not a fault."""
     name, values = asked.name, asked.values
     if name in _OPPOSITES:
@@ -64,10 +64,10 @@ def _reverse(asked: Call, cluster: ClusterModel) -> Iterator[Call]:
         yield call(name, values["node_id"], -values["seconds"])
     elif name in ("isolate", "cut", "heal", *_IMPAIRMENTS):
         ends = [CLIENTS if end == party(CLIENTS) else end for end in (values["a"], values["b"]) if end is not None]
-        yield from _reverse_on_links(name, ends, cluster)
+        yield from _link_undo_calls(name, ends, cluster)
 
 
-def _reverse_on_links(name: str, ends: list[int], cluster: ClusterModel) -> Iterator[Call]:
+def _link_undo_calls(name: str, ends: list[int], cluster: ClusterModel) -> Iterator[Call]:
     links = [link for link in cluster.faults.links if all(map(link.touches, ends))]
     if name in _IMPAIRMENTS:
         yield call(name, *map(party, ends), 0)

@@ -67,7 +67,7 @@ class Programs(QObject):
         self._timer = QTimer(self)
         self._timer.setInterval(REPORT_INTERVAL_MS)
         self._timer.timeout.connect(self._advance)
-        self._commanded.connect(self._follow)
+        self._commanded.connect(self._refresh)
         self._chosen.connect(self._select)
 
     @property
@@ -96,12 +96,12 @@ class Programs(QObject):
 
     def start(self, program: ClientProgram) -> None:
         """Start a built-in client. If its topic does not exist, the topic is created first, except on an external cluster."""
-        self._provide_topics(program.spec)
+        self._create_missing_topics(program.spec)
         self.roster.start(program)
 
     def change(self, program: ClientProgram, spec: ProgramSpec) -> None:
         """Start or restart a client with a new config."""
-        self._provide_topics(spec)
+        self._create_missing_topics(spec)
         self.roster.change(program, spec)
 
     def close(self) -> None:
@@ -109,7 +109,7 @@ class Programs(QObject):
         self._timer.stop()
         self.roster.close()
 
-    def _provide_topics(self, spec: ProgramSpec) -> None:
+    def _create_missing_topics(self, spec: ProgramSpec) -> None:
         if self.roster.closed.is_set() or self._cluster.attachment is not None:
             return
         for topic in spec.topics.values():
@@ -124,9 +124,9 @@ class Programs(QObject):
 
     def _select(self, program: ClientProgram) -> None:
         self.selected = program
-        self._follow()
+        self._refresh()
 
-    def _follow(self) -> None:
+    def _refresh(self) -> None:
         if self.selected not in self.all:
             self.selected = self.all[-1] if self.all else None
         if self.roster.is_busy and not self._timer.isActive():

@@ -119,20 +119,20 @@ class RequestFeed(QObject):
     def _release(self) -> None:
         if self.listing is None and self._job is None and self.snapshot is not None:
             self._history = RequestHistory()
-            self._take(self.snapshot._replace(rows=[], all_rows=[]))
+            self._apply_snapshot(self.snapshot._replace(rows=[], all_rows=[]))
 
     def _begin_step(self) -> None:
         if self.listing is not None:
             self._job = self._jobs.start(
                 partial(self._step, self.listing, self.until_ms()),
                 owner=self,
-                on_result=self._take,
+                on_result=self._apply_snapshot,
                 on_error=self._fail,
                 on_progress=self.progressed.emit,
                 on_end=self._end_step,
             )
 
-    def _take(self, snapshot: Snapshot) -> None:
+    def _apply_snapshot(self, snapshot: Snapshot) -> None:
         self.snapshot = snapshot
         self.advanced.emit(snapshot)
 

@@ -28,7 +28,7 @@ OLD_KEYS: Final = (_OLD_FILTERS, _OLD_LAYOUTS, "templates/", "formats/", "shortc
 """The key prefixes under which earlier versions stored items in the UI settings."""
 
 
-class _Unusable(Exception):
+class _FileAccessError(Exception):
     """The file cannot be read or written; the message says why."""
 
 
@@ -50,7 +50,7 @@ class SavedItems(QObject):
         """The reason the file cannot be used, or an empty string if it is usable."""
         try:
             self._read()
-        except _Unusable as error:
+        except _FileAccessError as error:
             return self._message(error)
         return ""
 
@@ -73,7 +73,7 @@ class SavedItems(QObject):
         try:
             if self._unsaved:
                 self._write()
-        except _Unusable as error:
+        except _FileAccessError as error:
             self.failed.emit(self._message(error))
 
     def take_from(self, settings: QSettings) -> None:
@@ -82,7 +82,7 @@ class SavedItems(QObject):
         """
         if keys := [key for key in settings.allKeys() if key.startswith(OLD_KEYS)]:
             self._moving = settings, keys
-            self.change(_converted({key: settings.value(key) for key in keys}))
+            self.change(_migrate_settings({key: settings.value(key) for key in keys}))
 
     def _all(self) -> dict[str, object]:
         try:
@@ -90,7 +90,7 @@ class SavedItems(QObject):
             if (stamp := (status.st_ino, status.st_mtime_ns, status.st_size)) != self._stamp:
                 self._stamp = stamp
                 self._items = self._read()
-        except (OSError, _Unusable):
+        except (OSError, _FileAccessError):
             pass  # Keep the items loaded earlier. The error is reported on the next save.
         return _changed(self._items, self._unsaved) if self._unsaved else self._items
 
@@ -100,30 +100,30 @@ class SavedItems(QObject):
         except FileNotFoundError:
             return {}
         except OSError as error:
-            raise _Unusable(error.strerror) from error
+            raise _FileAccessError(error.strerror) from error
         except json.JSONDecodeError as error:
-            raise _Unusable(tr("line {line} is invalid; fix or move the file").format(line=error.lineno)) from error
+            raise _FileAccessError(tr("line {line} is invalid; fix or move the file").format(line=error.lineno)) from error
         except (ValueError, RecursionError):
             data = None
         version, items = (data.get("version"), data.get("items")) if isinstance(data, dict) else (None, None)
         if isinstance(version, int) and version > FORMAT_VERSION:
-            raise _Unusable(tr("the file was written by a newer version of KafkaLab (format {version})").format(version=version))
+            raise _FileAccessError(tr("the file was written by a newer version of KafkaLab (format {version})").format(version=version))
         if version != FORMAT_VERSION or not isinstance(items, dict):
-            raise _Unusable(tr("the file is corrupt; fix it or move it elsewhere"))
+            raise _FileAccessError(tr("the file is corrupt; fix it or move it elsewhere"))
         return items
 
     def _write(self) -> None:
         lock = QLockFile(f"{self.path}.lock")
         if not lock.tryLock(LOCK_TIMEOUT_MS):
             is_taken = lock.error() is QLockFile.LockError.LockFailedError
-            raise _Unusable(tr("another window is writing to the file") if is_taken else tr("the directory is not writable"))
+            raise _FileAccessError(tr("another window is writing to the file") if is_taken else tr("the directory is not writable"))
         try:
             items = _changed(self._read(), self._unsaved)
             text = json.dumps({"version": FORMAT_VERSION, "items": items}, ensure_ascii=False, indent=2) + "\n"
             # UTF-8 cannot encode a lone surrogate. "backslashreplace" writes it as an escape sequence that is also valid in JSON.
             replace_file(self.path, text.encode("utf-8", "backslashreplace"))
         except OSError as error:
-            raise _Unusable(error.strerror or error) from error
+            raise _FileAccessError(error.strerror or error) from error
         finally:
             lock.unlock()
         self._items, self._stamp, self._unsaved = items, (), {}
@@ -133,7 +133,7 @@ class SavedItems(QObject):
                 settings.remove(key)
             settings.sync()
 
-    def _message(self, error: _Unusable) -> str:
+    def _message(self, error: _FileAccessError) -> str:
         text = tr("Cannot use {path}: {reason}. The file was not changed. Anything you save now will be lost when this window closes.")
         return text.format(path=self.path, reason=error)
 
@@ -147,7 +147,7 @@ def encoded_layout(state: QByteArray) -> str:
     return bytes(state.toBase64().data()).decode()
 
 
-def _converted(old: Mapping[str, object]) -> dict[str, object]:
+def _migrate_settings(old: Mapping[str, object]) -> dict[str, object]:
     """Convert UI settings from an earlier version to saved items. A value that is not recognized is kept under its original key."""
     items: dict[str, object] = {key: _text_of(value) for key, value in old.items()}
     for key, value in old.items():

@@ -54,7 +54,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
     if node.pid > 0:
         facts.append(Fact(tr("process id"), str(node.pid)))
     if node.is_controller:
-        facts += _member_facts(model, node.node_id, now_ms)
+        facts += _member_details(model, node.node_id, now_ms)
     facts += server_facts(model, node) if node.is_zookeeper else session_facts(model, node, now_ms)
     if node.is_broker:
         facts += [
@@ -64,10 +64,10 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
                 tr("fenced") if node.fenced else UNKNOWN if node.state is NodeState.UNREACHED else tr("unfenced"),
                 Tone.WARN if node.fenced else Tone.TEXT,
             ),
-            Fact(tr("leads"), _share(node.leads, node.hosts)),
+            Fact(tr("leads"), _format_fraction(node.leads, node.hosts)),
             Fact(
                 tr("in-sync replicas"),
-                _share(node.in_sync, node.hosts),
+                _format_fraction(node.in_sync, node.hosts),
                 Tone.TEXT if node.in_sync == node.hosts else Tone.WARN,
             ),
         ]
@@ -113,7 +113,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
     return shown
 
 
-def _share(count: int, total: int) -> str:
+def _format_fraction(count: int, total: int) -> str:
     return tr("{count} of {total}").format(count=format_count(count), total=format_count(total))
 
 
@@ -121,7 +121,7 @@ def _epoch(epoch: int) -> str:
     return tr("epoch {epoch}").format(epoch=epoch)
 
 
-def _member_facts(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact]:
+def _member_details(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact]:
     """A controller's quorum membership properties."""
     quorum = model.quorum
     member = quorum.members.get(node_id)
@@ -147,7 +147,7 @@ def _member_facts(model: ClusterModel, node_id: int, now_ms: float) -> list[Fact
         Fact(tr("high watermark"), format_offset(member.high_watermark)),
         Fact(
             tr("log end"),
-            format_offset(member.log_end_offset) + _behind(lag),
+            format_offset(member.log_end_offset) + _lag_text(lag),
             Tone.WARN if lag else Tone.TEXT,
         ),
     ]
@@ -184,7 +184,7 @@ def inspect_quorum(model: ClusterModel) -> Inspection:
         Fact(tr("voters"), format_count(quorum.voter_count if model.attachment is None else len(model.controllers))),
     ]
     for voter in quorum.voters:
-        behind = _behind(quorum.lag_of(voter.node_id))
+        behind = _lag_text(quorum.lag_of(voter.node_id))
         words = tr("{state} · log end {end} · high watermark {watermark}").format(
             state=raft_state(voter.state), end=format_offset(voter.log_end_offset) + behind, watermark=format_offset(voter.high_watermark)
         )
@@ -230,5 +230,5 @@ def pause_word(node: Node | None) -> str:
     return tr("Resume") if node is not None and node.state is NodeState.PAUSED else tr("Pause")
 
 
-def _behind(lag: int) -> str:
+def _lag_text(lag: int) -> str:
     return " · " + tr("{count} behind").format(count=format_count(lag)) if lag else ""

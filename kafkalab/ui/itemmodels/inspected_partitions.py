@@ -71,7 +71,7 @@ def inspect_topic(model: ClusterModel, topic: Topic) -> Inspection:
         shown.more.append(
             Fact(
                 tr("partition {number}").format(number=partition.partition),
-                _leader_words(partition) if leader >= 0 else f"{no_leader.glyph} {no_leader.word}",
+                _leader_text(partition) if leader >= 0 else f"{no_leader.glyph} {no_leader.word}",
                 no_leader.tone if leader < 0 else Tone.WARN if partition.is_under_replicated or partition.silent else Tone.TEXT,
                 partition.link,
             )
@@ -96,10 +96,10 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     facts.append(Fact(tr("leader epoch"), f"{previous} → {epoch}" if 0 <= previous != epoch else format_offset(epoch)))
     if partition.leader_lost_at_ms >= 0:
         facts.append(Fact(tr("leaderless for"), format_span(now_ms - partition.leader_lost_at_ms), tone))
-    facts += _election_facts(partition)
+    facts += _election_details(partition)
     facts.append(Fact(tr("replicas"), ", ".join(map(str, partition.replica_ids))))
-    facts += _isr_facts(partition, now_ms, is_starting=model.no_leader is NO_LEADER_YET)
-    facts += _eligibility_facts(partition)
+    facts += _isr_details(partition, now_ms, is_starting=model.no_leader is NO_LEADER_YET)
+    facts += _elr_details(partition)
     facts += [
         Fact(with_terms("min.insync.replicas"), format_offset(topic.min_insync_replicas)),
         Fact(tr("log start"), format_offset(partition.log_start_offset)),
@@ -117,7 +117,7 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
                 Fact(name, tr("offline at {offset}").format(offset=end) if replica.log_end_offset >= 0 else tr("offline"), Tone.ERROR, link)
             )
         elif replica.role is ReplicaRole.BEHIND:
-            facts.append(Fact(name, end + _distance(partition, replica), Tone.WARN, link))
+            facts.append(Fact(name, end + _lag_text(partition, replica), Tone.WARN, link))
         else:
             facts.append(Fact(name, end, Tone.TEXT, link))
     held = partition.leader_replica
@@ -163,14 +163,14 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
     return shown
 
 
-def _leader_words(partition: Partition) -> str:
+def _leader_text(partition: Partition) -> str:
     """Describe the leader and ISR. Unresponsive ISR members are listed separately, because they block acks=all writes."""
     in_sync = ", ".join(str(node_id) for node_id in partition.isr if node_id not in partition.silent)
     words = tr("leader {leader} · in sync {ids}").format(leader=partition.serving_leader, ids=in_sync)
     return f"{words} · {tr('waiting for {ids}').format(ids=', '.join(map(str, partition.silent)))}" if partition.silent else words
 
 
-def _distance(partition: Partition, replica: Replica) -> str:
+def _lag_text(partition: Partition, replica: Replica) -> str:
     """Describe how far a replica is behind or ahead of the leader's log end offset. A former leader can be ahead, because it may hold
     records that were never replicated.
     """
@@ -180,7 +180,7 @@ def _distance(partition: Partition, replica: Replica) -> str:
     return " · " + tr("{count} ahead").format(count=format_count(beyond)) if beyond > 0 else ""
 
 
-def _election_facts(partition: Partition) -> list[Fact]:
+def _election_details(partition: Partition) -> list[Fact]:
     """Return rows that show when, how and why the current leader was elected, or why there is no leader."""
     election = partition.election
     if election is None:
@@ -200,7 +200,7 @@ def _election_facts(partition: Partition) -> list[Fact]:
     return facts
 
 
-def _eligibility_facts(partition: Partition) -> list[Fact]:
+def _elr_details(partition: Partition) -> list[Fact]:
     """Return inspector rows for the eligible leader replicas (ELR), and for the replicas that a reassignment is adding or removing."""
     facts = []
     for label, ids, tone, tip in (
@@ -214,7 +214,7 @@ def _eligibility_facts(partition: Partition) -> list[Fact]:
     return facts
 
 
-def _isr_facts(partition: Partition, now_ms: float, *, is_starting: bool) -> list[Fact]:
+def _isr_details(partition: Partition, now_ms: float, *, is_starting: bool) -> list[Fact]:
     """Return the inspector rows for a partition's ISR. They show the ISR that the controller committed, any unresponsive members, and the
     replica that most recently left the ISR.
     """

@@ -34,7 +34,7 @@ class PaletteEntry:
     concept: tuple[str, ...] = ()  # search keywords for a glossary term
 
 
-def _with_concepts(query: str, matches: list[PaletteEntry], entries: Sequence[PaletteEntry]) -> list[PaletteEntry]:
+def _with_glossary_entries(query: str, matches: list[PaletteEntry], entries: Sequence[PaletteEntry]) -> list[PaletteEntry]:
     """Add matching glossary entries to the search results. An entry matches if it contains the query. Commands and cluster resources that
     also contain the query rank higher.
 
@@ -50,7 +50,7 @@ def _with_concepts(query: str, matches: list[PaletteEntry], entries: Sequence[Pa
 
     def goes_first(entry: PaletteEntry) -> bool:
         title = entry.title.casefold()
-        return _is_meant(query, entry) and (title.startswith(typed) if is_term else all(word in title for word in typed.split()))
+        return _is_likely_intended(query, entry) and (title.startswith(typed) if is_term else all(word in title for word in typed.split()))
 
     whole = list(takewhile(goes_first, matches))
     return [*whole, *concepts, *matches[len(whole) :]]
@@ -64,7 +64,7 @@ def _shares_a_word(query: str, title: str) -> bool:
     return not set(_words(query)).isdisjoint(_words(title))
 
 
-def _is_meant(query: str, entry: PaletteEntry) -> bool:
+def _is_likely_intended(query: str, entry: PaletteEntry) -> bool:
     """Whether the user plausibly meant this palette entry. An entry that injects a fault qualifies only if the user typed its verb, such as
     "kill". The verb is the first word of an English title and the last word of a Korean title.
     """
@@ -104,13 +104,13 @@ class PaletteModel(QAbstractListModel):
         if query.strip():
             listed = ((index, entry) for index, entry in enumerate(self._all) if not entry.is_fault or _shares_a_word(query, entry.title))
             scored = ((score(query, entry.title), index, entry) for index, entry in listed)
-            order = sorted((not _is_meant(query, entry), -fit, index) for fit, index, entry in scored if fit != NO_MATCH)
+            order = sorted((not _is_likely_intended(query, entry), -fit, index) for fit, index, entry in scored if fit != NO_MATCH)
             typed = self._read(query)
-            matches = _with_concepts(query, [self._all[index] for *_, index in order[:ROWS_MAX]], self._concepts)
+            matches = _with_glossary_entries(query, [self._all[index] for *_, index in order[:ROWS_MAX]], self._concepts)
             self._shown = [*([typed] if typed is not None else []), *matches]
         else:
             self._shown = list(self._all[:ROWS_MAX])
-        self.preselected = 0 if self._shown and _is_meant(query, self._shown[0]) else -1
+        self.preselected = 0 if self._shown and _is_likely_intended(query, self._shown[0]) else -1
         self.endResetModel()
 
     def entry(self, row: int) -> PaletteEntry | None:

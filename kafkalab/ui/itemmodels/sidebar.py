@@ -157,15 +157,15 @@ class SidebarModel(QAbstractItemModel):
         counts = {self._root.children[TOPICS].face.key: topics, self._root.children[CLIENTS].face.key: applications}
         for place in self._places:
             remark = format_count(count) if (count := counts.get(place.link)) else place.remark()
-            self._set_face(self._by_link[place.link], Face(place.link, place.title, remark=remark))
+            self._set_display_data(self._by_link[place.link], Face(place.link, place.title, remark=remark))
             if place.rows is not None:
                 self._sync(self._by_link[place.link], [Face(child.link, child.title, child.glyph) for child in place.rows()])
         for group in self._cluster.groups.values():
             if (item := self._by_link.get(group.link)) is not None:
-                self._set_face(item, group_face(group).without_prefix(item.face.hidden_prefix))
+                self._set_display_data(item, group_face(group).without_prefix(item.face.hidden_prefix))
         for application in self._cluster.applications.values():
             if (item := self._by_link.get(application.link)) is not None:
-                self._set_face(item, application_face(self._cluster, application))
+                self._set_display_data(item, application_face(self._cluster, application))
         if any(node.is_down for node in self._cluster.nodes.values()):
             self._sync_nodes(now_ms)
 
@@ -202,14 +202,14 @@ class SidebarModel(QAbstractItemModel):
             item = self._by_link[topic.link]
             if [child.face.key for child in item.children] != [partition.link for partition in partitions]:
                 self._sync(item, [Face(partition.link, str(partition.topic_partition)) for partition in partitions])
-            self._outdate_partitions(item)
+            self._mark_partitions_stale(item)
 
     def _touch_partitions(self, changes: ChangeSet) -> None:
         for name in {tp.topic for tp in changes.partitions}:
             if (item := self._by_link.get(Link.topic(name))) is not None:
-                self._outdate_partitions(item)
+                self._mark_partitions_stale(item)
 
-    def _outdate_partitions(self, topic: _Item) -> None:
+    def _mark_partitions_stale(self, topic: _Item) -> None:
         for item in topic.children:
             if not item.is_stale:
                 item.is_stale = True
@@ -235,7 +235,7 @@ class SidebarModel(QAbstractItemModel):
             position -= 1
         for row, face in enumerate(faces):
             if row < len(parent.children) and parent.children[row].face.key == face.key:
-                self._set_face(parent.children[row], face)
+                self._set_display_data(parent.children[row], face)
                 continue
             # The row is either new or has moved. If it has moved, remove it from its old position first.
             for other in range(row + 1, len(parent.children)):
@@ -263,7 +263,7 @@ class SidebarModel(QAbstractItemModel):
                 del self._by_link[item.face.key]
         self.endRemoveRows()
 
-    def _set_face(self, item: _Item, face: Face) -> None:
+    def _set_display_data(self, item: _Item, face: Face) -> None:
         if item.face != face:
             item.face = face
             index = self._index(item)

@@ -163,7 +163,7 @@ class SortedTable(TableModel[Any]):
         self._terms: list[Term] = []
         self._sort_column = -1
         self._is_descending = False
-        source.rows_replaced.connect(self._follow_source)
+        source.rows_replaced.connect(self._on_source_changed)
         self._arrange()
 
     def set_filter(self, text: str) -> None:
@@ -184,7 +184,7 @@ class SortedTable(TableModel[Any]):
         self._sort_column, self._is_descending = column, order is Qt.SortOrder.DescendingOrder
         self._arrange()
 
-    def _follow_source(self) -> None:
+    def _on_source_changed(self) -> None:
         self._arrange(keep_order=self._is_frozen and bool(self._rows))
 
     def _arrange(self, *, keep_order: bool = False) -> None:

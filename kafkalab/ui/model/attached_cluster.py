@@ -36,8 +36,8 @@ class AttachedModel(ClusterModel):
         self.loss: ContactLost | None = None
         """Why the cluster is currently unreachable."""
         self._timeline.voice.cluster = attachment.address
-        self._event_handlers = {**self._event_handlers, ContactMade: self._contact_made, ContactLost: self._contact_lost}
-        self._event_writers[NodeSighted] = self._write_sighting
+        self._event_handlers = {**self._event_handlers, ContactMade: self._on_connected, ContactLost: self._on_connection_lost}
+        self._event_writers[NodeSighted] = self._add_presence_row
         self._judge()
 
     @property
@@ -61,7 +61,7 @@ class AttachedModel(ClusterModel):
             self._groups.sample(self.topics, self.now_ms, change)
         change.parts.add(Part.RATES)
 
-    def _contact_made(self, event: ContactMade, change: ChangeSet) -> None:
+    def _on_connected(self, event: ContactMade, change: ChangeSet) -> None:
         before = self.contact
         if before is not None and before.cluster_id != event.cluster_id:
             self.quorum.epoch = 0  # Reset the epoch, because a different cluster now listens at this address.
@@ -75,13 +75,13 @@ class AttachedModel(ClusterModel):
                 self._timeline.add(event, "▲", Tone.WARN, Words(gap(api, self._timeline.voice), error), Link.cluster())
         self.contact, self.loss = event, None
 
-    def _contact_lost(self, event: ContactLost, change: ChangeSet) -> None:
+    def _on_connection_lost(self, event: ContactLost, change: ChangeSet) -> None:
         if self.loss is None:
             self._timeline.tell(event, "✕", Tone.ERROR, Link.cluster())
             self.loss = event
             change.parts.add(Part.NODES)
 
-    def _write_sighting(self, event: NodeSighted) -> None:
+    def _add_presence_row(self, event: NodeSighted) -> None:
         # Every node changes state when the app gains or loses its connection to the cluster. Skip those changes, because the timeline
         # already has a row for the connection itself.
         if event.cause or (self.contact is not None and self.loss is None):

@@ -432,7 +432,7 @@ class ClusterModel:
         if levels:
             self._apply_levels(levels, change)
         if (self.ensemble.epoch or self.ensemble.beliefs) and change.touches(Part.NODES, Part.QUORUM):
-            self._follow_modes(change)
+            self._track_migration_nodes(change)
         if dropped != self.dropped:
             self.dropped = dropped
             change.parts.add(Part.DROPPED)
@@ -534,7 +534,7 @@ class ClusterModel:
         if is_away or old_state is NodeState.PAUSED:
             self._ensemble_tracker.node_changed(node, at_ms, change)
 
-    def _follow_modes(self, change: ChangeSet) -> None:
+    def _track_migration_nodes(self, change: ChangeSet) -> None:
         """Track the nodes that a migration adds and removes. Applies to clusters that use or previously used ZooKeeper."""
         self._ensemble_tracker.refresh(self.now_ms, change)
         self._ensemble_tracker.confirm_registrations(self.now_ms, change)

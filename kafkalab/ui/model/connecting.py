@@ -45,7 +45,7 @@ def ways_in(listeners: Sequence[ListenerReach], *, network_address: str | None, 
     # Command-line options can configure only a single listener. Multiple listeners have to be configured in the settings.
     has_options = sum(listener.name != OWN_LISTENER for listener in listeners) == 1
     ways = (here, _container(listeners, platform), _other_machine(listeners, network_address))
-    return tuple(_with_remedy(way, has_options) for way in ways)
+    return tuple(_with_fix_hint(way, has_options) for way in ways)
 
 
 def _container(listeners: Sequence[ListenerReach], platform: str) -> WayIn:
@@ -81,7 +81,7 @@ def _other_machine(listeners: Sequence[ListenerReach], network_address: str | No
     return WayIn(origin, "", note, f"{START} --host 0.0.0.0 --advertised-host {network_address}")
 
 
-def _with_remedy(way: WayIn, has_options: bool) -> WayIn:
+def _with_fix_hint(way: WayIn, has_options: bool) -> WayIn:
     if way.address or not way.command:
         return way
     if has_options:

@@ -127,12 +127,12 @@ class WindowContext(QObject):
         self.undo.failed.connect(self.tell_failure)
         gateway.started.connect(self.registry.refresh)
         gateway.finished.connect(self._command_finished)
-        self.jobs.failed.connect(self._tell_job_failure)
+        self.jobs.failed.connect(self._show_job_failure)
         self.closing.connect(self.jobs.close)
-        self.saved.failed.connect(self._tell_error)
-        self.closing.connect(self._save_again)
+        self.saved.failed.connect(self._show_error)
+        self.closing.connect(self._retry_save)
         if problem := self.saved.problem():
-            self._tell_error(problem)
+            self._show_error(problem)
 
     @property
     def theme(self) -> Theme:
@@ -230,10 +230,10 @@ class WindowContext(QObject):
             self.changed.connect(widget.apply)
             widget.context_requested.connect(self.menu_requested)
         elif isinstance(widget, PaintedView):
-            self._adopt_picture(widget)
+            self._connect_view(widget)
         return widget
 
-    def _adopt_picture(self, picture: PaintedView) -> None:
+    def _connect_view(self, picture: PaintedView) -> None:
         self.frame_changed.connect(picture.apply_change)
         self.selection.changed.connect(picture.set_selection)
         self.appearance.changed.connect(lambda: picture.set_reduce_motion(self.appearance.reduced_motion))
@@ -369,11 +369,11 @@ class WindowContext(QObject):
             banner.dismiss()
         self.registry.refresh()
 
-    def _tell_error(self, text: str) -> None:
+    def _show_error(self, text: str) -> None:
         self.tell(text, error=True)
 
-    def _save_again(self) -> None:
+    def _retry_save(self) -> None:
         self.saved.change({})
 
-    def _tell_job_failure(self, job: Job, error: Exception) -> None:
+    def _show_job_failure(self, job: Job, error: Exception) -> None:
         self.tell(f"{job.text}\n{type(error).__name__}: {error}".strip(), error=True)

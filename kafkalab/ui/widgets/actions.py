@@ -147,11 +147,11 @@ class ActionButton(QPushButton):
         self._action = action
         self._text = text
         self.setObjectName(action.objectName())
-        action.changed.connect(self._follow)
+        action.changed.connect(self._sync_with_action)
         self.clicked.connect(lambda *_: (run or action.trigger)())
-        self._follow()
+        self._sync_with_action()
 
-    def _follow(self) -> None:
+    def _sync_with_action(self) -> None:
         text = caption(self._text) if self._text else self._action.text()
         self.setText(text)
         self.setAccessibleName(without_mnemonic(self._action.text()))

@@ -148,10 +148,10 @@ class Completer(QCompleter):
         # On Windows, Qt resends the click that closes a popup. Disable this, because the event filter below forwards the click on all
         # platforms.
         popup.setAttribute(Qt.WidgetAttribute.WA_NoMouseReplay)
-        popup.installEventFilter(_ClickPasser(popup))
+        popup.installEventFilter(_ClickForwarder(popup))
 
 
-class _ClickPasser(QObject):
+class _ClickForwarder(QObject):
     """Forwards a mouse press outside a popup to the window under the pointer."""
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:

@@ -32,7 +32,7 @@ class CopyBox(QAbstractButton):
         self._words = ""
         self._copied = False
         self._timer = QTimer(self, singleShot=True, interval=COPIED_SHOWN_MS)
-        self._timer.timeout.connect(self._forget_copied)
+        self._timer.timeout.connect(self._reset_copied)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setFixedHeight(FIELD_HEIGHT)
@@ -90,6 +90,6 @@ class CopyBox(QAbstractButton):
         painter.setBrush(QColor(theme.raised))
         painter.drawRoundedRect(QRectF(corner.x(), corner.y() + 3, 9, 9), 1.5, 1.5)
 
-    def _forget_copied(self) -> None:
+    def _reset_copied(self) -> None:
         self._copied = False
         self.update()

@@ -92,7 +92,7 @@ class RowDelegate(TextDelegate):
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if _SELECTED in state:
-            self._paint_band(painter, area, index, view)
+            self._paint_selection(painter, area, index, view)
         inner = area.adjusted(self._padding if index.column() else self._edge, 0, -self._padding, 0)
         text, tone, is_mono, is_name, alignment, topic, glyph, remark = _cell_of(view.model(), index)
         # Use the muted color instead of Tone.OFF, which is too faint for text.
@@ -117,7 +117,7 @@ class RowDelegate(TextDelegate):
             painter.drawRoundedRect(QRectF(area).adjusted(1.5, 1.5, -1.5, -1.5), RADIUS_FIELD, RADIUS_FIELD)
         painter.restore()
 
-    def _paint_band(self, painter: QPainter, area: QRect, index: _Index, view: QAbstractItemView) -> None:
+    def _paint_selection(self, painter: QPainter, area: QRect, index: _Index, view: QAbstractItemView) -> None:
         # Each cell draws its own slice of the row-wide highlight, so this also works when columns are reordered.
         band = QRectF(EDGE, area.top(), view.viewport().width() - 2 * EDGE, area.height())
         is_last = not view.indexAt(area.topRight() + QPoint(1, area.height() // 2)).isValid()

@@ -122,9 +122,9 @@ class FormDialog(QDialog):
             self.column.addWidget(line)
         self.note.setVisible(bool(note))
         self.status.setVisible(bool(verb))
-        self._add_foot(verb)
+        self._add_footer(verb)
 
-    def _add_foot(self, verb: str) -> None:
+    def _add_footer(self, verb: str) -> None:
         self.bar = QProgressBar(textVisible=False, maximum=_BAR_STEPS)
         self.bar.setAccessibleName(tr("Progress"))
         self.bar.setFixedHeight(8)

@@ -49,7 +49,7 @@ class FormatChooser(Chooser):
         self.setMaxVisibleItems(20)
         self.set_choice(FormatChoice())
         self.activated.connect(self._activate)
-        store.changed.connect(self._follow_store)
+        store.changed.connect(self._sync_with_store)
 
     def choice(self) -> FormatChoice:
         return self._choice
@@ -62,12 +62,12 @@ class FormatChooser(Chooser):
 
     def set_choice(self, choice: FormatChoice) -> None:
         """Display a format choice without saving it or emitting a signal."""
-        if not self._offers(choice.kind):
+        if not self._is_available(choice.kind):
             choice = FormatChoice(FormatKind.TEXT if choice.kind is FormatKind.AUTO else FormatKind.HEX)
         self._choice = choice
         self.clear()
         for kind, title in _PLAIN.items():
-            if self._offers(kind):
+            if self._is_available(kind):
                 self.addItem(tr(title), kind.value)
         if choice.kind not in _PLAIN:
             self.addItem(self._schema_title(choice), choice.kind.value)
@@ -89,7 +89,7 @@ class FormatChooser(Chooser):
         self.view().setMinimumWidth(self.view().sizeHintForColumn(0) + 24)
         super().showPopup()
 
-    def _offers(self, kind: FormatKind) -> bool:
+    def _is_available(self, kind: FormatKind) -> bool:
         return not self._for_writing or not (kind is FormatKind.AUTO or kind.is_read_only)
 
     def _schema_title(self, choice: FormatChoice) -> str:
@@ -99,7 +99,7 @@ class FormatChooser(Chooser):
             return tr("Schema #{id}").format(id=choice.schema_id)
         return choice.subject if self._for_writing and choice.subject else tr("Registry")
 
-    def _follow_store(self) -> None:
+    def _sync_with_store(self) -> None:
         if not self._for_writing and self._store.choice(self._topic, self._part) != self._choice:
             self.set_topic(self._topic)
             self.chosen.emit()

@@ -85,7 +85,7 @@ class HexView(QAbstractScrollArea):
         if event.button() is Qt.MouseButton.LeftButton and 0 <= column < size and position < len(self._data):
             self.position_chosen.emit(position)
 
-    def _paint_light(self, painter: QPainter, number: int) -> None:
+    def _paint_highlight(self, painter: QPainter, number: int) -> None:
         size, left, colour = self._line_bytes, self._digits + 1, self.palette().link().color()
         start = (self.verticalScrollBar().value() + number) * size
         first, end = max(0, self.lit.start - start), min(size, self.lit.stop - start)
@@ -101,7 +101,7 @@ class HexView(QAbstractScrollArea):
         with Painter(self.viewport()) as painter:
             painter.setFont(mono_font(FONT_SECONDARY_PX))
             for number, line in enumerate(self.lines(), 1):
-                self._paint_light(painter, number - 1)
+                self._paint_highlight(painter, number - 1)
                 for text, place, role in zip(line, places, roles, strict=True):
                     painter.setPen(self.palette().color(role))
                     painter.drawText(round(place * self._advance), number * LINE_HEIGHT - 4, text)

@@ -65,7 +65,7 @@ class MessageTree(ValueTree):
         super().__init__(name, _NoteDelegate)
         self._lines_left = 0
         self.itemExpanded.connect(self._fill)
-        self.itemSelectionChanged.connect(self._tell_choice)
+        self.itemSelectionChanged.connect(self._emit_selection)
 
     def show_fields(self, fields: Sequence[FieldNode], opened: Sequence[FieldNode] | None = None) -> None:
         """Replace the displayed fields and expand those listed in ``opened``. By default, only a few fields are expanded, to keep the tree
@@ -113,7 +113,7 @@ class MessageTree(ValueTree):
     def _chosen(self) -> FieldNode | None:
         return next((item.node for item in self.selectedItems() if isinstance(item, _FieldItem)), None)
 
-    def _tell_choice(self) -> None:
+    def _emit_selection(self) -> None:
         if (node := self._chosen()) is not None:
             self.field_chosen.emit(node)
 

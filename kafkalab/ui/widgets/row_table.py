@@ -165,13 +165,13 @@ class RowTable(QTableView):
             width = self._delegate.width_of(model.index(lengths.index(max(lengths)), column))
             if width > self._names_width:
                 self._names_width = width
-                self._share_spare_room()
+                self._distribute_spare_width()
 
     def _column_resized(self, column: int) -> None:
         if not self._is_fitting and self._growing is not None and column == self._growing[0]:
             self._spare = 0
 
-    def _share_spare_room(self) -> None:
+    def _distribute_spare_width(self) -> None:
         if self._growing is not None and self.columnWidth(self._growing[0]) - self._spare == self._growing[1]:
             room = self.viewport().width() - self.horizontalHeader().length() + self._spare
             width = self._growing[1]
@@ -204,7 +204,7 @@ class RowTable(QTableView):
         self._set_spare(0)
         self._restore_columns(self._original_columns)
         self._save_columns()
-        self._share_spare_room()
+        self._distribute_spare_width()
 
     def _restore_columns(self, state: QByteArray) -> None:
         if self.horizontalHeader().restoreState(state):
@@ -236,7 +236,7 @@ class RowTable(QTableView):
         self.filter_field.textChanged.connect(self._filter)
         return self.filter_field
 
-    def _need_filter_field(self) -> QLineEdit | None:
+    def _ensure_filter_field(self) -> QLineEdit | None:
         """Return the filter field. If the table's owner has not provided one, create an overlay field in a corner of the table. The overlay
         is visible only while it contains text.
         """
@@ -264,7 +264,7 @@ class RowTable(QTableView):
 
     def fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
         """Add the table's standard context menu entries for a cell. ``index`` may be invalid."""
-        if isinstance(self.model(), SortedTable) and (field := self._need_filter_field()) is not None:
+        if isinstance(self.model(), SortedTable) and (field := self._ensure_filter_field()) is not None:
             if index.isValid():
                 add_filter_entries(menu, field, self._header_of(index.column()), str(index.data() or ""))
             if field.text():
@@ -315,7 +315,7 @@ class RowTable(QTableView):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._share_spare_room()
+        self._distribute_spare_width()
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
         by_key = event.reason() is QContextMenuEvent.Reason.Keyboard
@@ -354,7 +354,7 @@ class RowTable(QTableView):
 
     def keyboardSearch(self, search: str) -> None:
         # Avoid Qt's built-in keyboard search. It reads every row, and there may be a million rows.
-        if search.strip() and search.isprintable() and (field := self._need_filter_field()) is not None:
+        if search.strip() and search.isprintable() and (field := self._ensure_filter_field()) is not None:
             type_into(field, search)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:

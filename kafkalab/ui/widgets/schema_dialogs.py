@@ -41,7 +41,7 @@ class _SchemaDialog(FormDialog):
         self.example.setAccessibleName(tr("Preview"))
         self.example.setProperty("face", "mono")
         self.body.addWidget(self.example, 1)
-        self._offer(None)
+        self._set_choice(None)
 
     def submit(self) -> None:
         if self._choice is not None:
@@ -51,10 +51,10 @@ class _SchemaDialog(FormDialog):
         raise NotImplementedError
 
     def _edited(self) -> None:
-        self._offer(None)
+        self._set_choice(None)
         self._check.soon()
 
-    def _offer(self, choice: FormatChoice | None, example: str = "") -> None:
+    def _set_choice(self, choice: FormatChoice | None, example: str = "") -> None:
         self._choice = choice
         self.example.setPlainText(example)
         self.submit_button.setEnabled(choice is not None)
@@ -63,7 +63,7 @@ class _SchemaDialog(FormDialog):
         choice, schema, example = loaded
         self.message.offer(schema.messages, choice.message)
         self.form.setRowVisible(self.message, bool(schema.messages))
-        self._offer(choice, example)
+        self._set_choice(choice, example)
         self.say(tr("The schema is valid {language}.").format(language=schema.title), "ok")
 
 
@@ -122,7 +122,7 @@ class RegistryDialog(_SchemaDialog):
             self.form.insertRow(row, title, field)
             field.textChanged.connect(self._edited if field is self.subject else self._disconnect)
         self.connect_button = self.add_button(tr("Connect"), self._connect)
-        self.forget_button = self.add_button(tr("Remove registry"), self._forget)
+        self.forget_button = self.add_button(tr("Remove registry"), self._clear_registry)
         self.forget_button.setEnabled(bool(known.url))
         self.url.setFocus()
         self._disconnect()
@@ -133,14 +133,14 @@ class RegistryDialog(_SchemaDialog):
         self._store.set_registry(self._connected)
         super().submit()
 
-    def _forget(self) -> None:
+    def _clear_registry(self) -> None:
         self._connected, self._choice = None, FormatChoice()
         self.submit()
 
     def _disconnect(self) -> None:
         self._connected = None
         self._check.cancel()
-        self._offer(None)
+        self._set_choice(None)
         self.connect_button.setDefault(True)
         self.say(tr("The registry is used for all topics in this cluster. KafkaLab only reads from it."))
 
@@ -179,5 +179,5 @@ class RegistryDialog(_SchemaDialog):
             self.say(tr("Connected. Enter the subject to use for writing records."))
             self.subject.setFocus()
         else:
-            self._offer(choice)
+            self._set_choice(choice)
             self.say(trn("Connected: {n} subject.", "Connected: {n} subjects.", self._subject_count), "ok")

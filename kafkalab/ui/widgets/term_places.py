@@ -83,7 +83,7 @@ class TermPlaces(QObject):
         font = painter.font()
         ascent, height = _heights(font)
         left, top = box.left(), box.center().y() - height / 2
-        if share := _share_before(align):
+        if share := _alignment_fraction(align):
             left += share * (box.width() - _width(font, shown))
         for span in spans_of(text):
             before, through = show(text[: span.start]), show(text[: span.end])
@@ -136,7 +136,7 @@ def _tip_of(widget: QWidget | None) -> str:
 
 
 @cache
-def _share_before(align: Qt.AlignmentFlag) -> float:
+def _alignment_fraction(align: Qt.AlignmentFlag) -> float:
     """The fraction of a box's spare width that comes before the text."""
     return 1.0 if align & Qt.AlignmentFlag.AlignRight else 0.5 if align & Qt.AlignmentFlag.AlignHCenter else 0.0
 

@@ -100,7 +100,7 @@ class ClientProgram:
             self.state = ProgramState.FAILED
             return
         self.state = ProgramState.STARTING
-        self._child.listen(self._take, self._ended)
+        self._child.listen(self._handle_message, self._ended)
         self._child.call("start", self.spec, bootstrap_servers, security, self._first_number)
 
     def stop(self) -> None:
@@ -123,7 +123,7 @@ class ClientProgram:
         if self._child is not None:
             self._child.close()
 
-    def _take(self, kind: str, value: Any) -> None:
+    def _handle_message(self, kind: str, value: Any) -> None:
         with self._lock:
             if kind == "failure":
                 self.failure = value

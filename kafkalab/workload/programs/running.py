@@ -78,7 +78,7 @@ class RunningProgram(ABC):
 
     @property
     def _settings(self) -> dict[str, Any]:
-        reporting = {"statistics.interval.ms": REPORT_INTERVAL_MS, "stats_cb": self._take_statistics} if self._is_reporting else {}
+        reporting = {"statistics.interval.ms": REPORT_INTERVAL_MS, "stats_cb": self._on_statistics} if self._is_reporting else {}
         return {**self._connecting, **self._spec.client_settings(), **reporting}
 
     @abstractmethod
@@ -109,7 +109,7 @@ class RunningProgram(ABC):
             done=self._done.total(), failed=self._failed, error=self._error, error_at_ms=self._error_at_ms, recent=tuple(self._recent)
         )
 
-    def _take_statistics(self, text: str) -> None:
+    def _on_statistics(self, text: str) -> None:
         # Skip the fields before "ts". They include the client id, which librdkafka does not escape, so they may not be valid JSON.
         statistics = json.loads("{" + text[text.index('"ts":') :])
         brokers = statistics["brokers"].values()

@@ -27,7 +27,7 @@ its group within a millisecond of its last request.
 """
 
 
-class _Sent(NamedTuple):
+class _SeenProduce(NamedTuple):
     at_ms: float
     topic: str
     request: RequestId
@@ -55,7 +55,7 @@ class NeverCommits(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._committing: Recent[str, None] = Recent()
-        self._sent: Recent[tuple[Client, str], _Sent] = Recent(200)  # first record delivery, keyed by client and group
+        self._sent: Recent[tuple[Client, str], _SeenProduce] = Recent(200)  # first record delivery, keyed by client and group
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row
@@ -71,7 +71,7 @@ class NeverCommits(ClientDiagnosis):
                     for part in seen.partitions:
                         if part.record_count and part.topic in member.topics:
                             instance = self.cluster.applications.client_of(seen).instance
-                            self._sent[seen.client, member.group] = _Sent(seen.at_ms, part.topic, seen.id, instance)
+                            self._sent[seen.client, member.group] = _SeenProduce(seen.at_ms, part.topic, seen.id, instance)
 
     def review(self) -> None:
         for (client, group), sent in list(self._sent.items()):

@@ -27,7 +27,7 @@ AFTERMATH_MS: Final = 10_000
 """The grace period after a fault, during which even healthy clients reconnect and request metadata very frequently."""
 
 
-def _level_of(cluster: ClusterMirror, connection: ConnectionId) -> ConnectionLevel | None:
+def _connection_state(cluster: ClusterMirror, connection: ConnectionId) -> ConnectionLevel | None:
     return cluster.view.get(ConnectionKey(connection[0], connection[2]))
 
 
@@ -161,7 +161,7 @@ class LoginStorm(ClientDiagnosis):
 
 
 @dataclass(slots=True)
-class _Open:
+class _OpenConnection:
     opening: RequestId
     family: Client
     client: Client
@@ -188,14 +188,14 @@ class LeakedConnections(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._open: Recent[ConnectionId, _Open] = Recent(5_000)
+        self._open: Recent[ConnectionId, _OpenConnection] = Recent(5_000)
         self._blamed: Recent[Client, Client] = Recent()  # client id pattern -> client named in the finding
 
     def on_request(self, seen: Seen) -> None:
-        self._open[seen.connection] = _Open(seen.id, seen.client.family, seen.client, seen.at_ms, seen.at_ms)
+        self._open[seen.connection] = _OpenConnection(seen.id, seen.client.family, seen.client, seen.at_ms, seen.at_ms)
 
     def review(self) -> None:
-        families: defaultdict[Client, dict[ConnectionId, _Open]] = defaultdict(dict)
+        families: defaultdict[Client, dict[ConnectionId, _OpenConnection]] = defaultdict(dict)
         for connection, usage in list(self._open.items()):
             if connection in self.cluster.connections:
                 families[usage.family][connection] = usage
@@ -203,9 +203,9 @@ class LeakedConnections(ClientDiagnosis):
                 del self._open[connection]
         for family, connections in families.items():
             if len(connections) >= self.HINT_FROM:
-                self._judge(family, connections)
+                self._evaluate(family, connections)
 
-    def _judge(self, family: Client, connections: dict[ConnectionId, _Open]) -> None:
+    def _evaluate(self, family: Client, connections: dict[ConnectionId, _OpenConnection]) -> None:
         idle = [connection for connection, usage in connections.items() if self._is_idle(connection, usage)]
         node_id, count = max(Counter(connection[0] for connection in idle).items(), key=lambda item: item[1], default=(-1, 0))
         # Count a connection as busy only if it is still in use long after it was opened. Newly leaked connections are not yet old enough to
@@ -226,16 +226,16 @@ class LeakedConnections(ClientDiagnosis):
             severity = self.graded(client, is_warning=count >= self.WARNING_FROM)
             self.report(client, text, proof=[connections[idle[at]].opening for at in (0, -1)], severity=severity)
 
-    def _is_idle(self, connection: ConnectionId, usage: _Open) -> bool:
+    def _is_idle(self, connection: ConnectionId, usage: _OpenConnection) -> bool:
         """Return whether a connection is idle. Uses the node's request counter, because sampling may miss the connection's requests."""
-        level = _level_of(self.cluster, connection)
+        level = _connection_state(self.cluster, connection)
         if level is not None and (level.in_flight or level.requests != usage.requests):
             usage.requests, usage.used_ms = level.requests, self.cluster.now_ms
         return self.cluster.now_ms - usage.used_ms >= self.IDLE_MS
 
 
 @dataclass(slots=True)
-class _Refused:
+class _RejectedRequests:
     leader_epoch: int
     first_ms: float
     first: RequestId
@@ -256,7 +256,7 @@ class FormerLeader(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._refused: Recent[tuple[Client, int, str, int], _Refused] = Recent()
+        self._refused: Recent[tuple[Client, int, str, int], _RejectedRequests] = Recent()
 
     def on_request(self, seen: Seen) -> None:
         node_id = seen.row.node_id
@@ -267,7 +267,7 @@ class FormerLeader(ClientDiagnosis):
             key = (seen.client, node_id, part.topic, part.partition)
             refused = self._refused.get(key)
             if refused is None or refused.leader_epoch != state.leader_epoch:
-                refused = self._refused[key] = _Refused(state.leader_epoch, seen.at_ms, seen.id)
+                refused = self._refused[key] = _RejectedRequests(state.leader_epoch, seen.at_ms, seen.id)
             refused.count += seen.weight
             span_ms = seen.at_ms - refused.first_ms
             if refused.count >= self.REFUSALS_MIN and min(span_ms, self.cluster.calm_ms) >= self.SPAN_MS_MIN:
@@ -332,7 +332,7 @@ class ThrottledClient(ClientDiagnosis):
         throttle_ms = round(seen.row.timing.throttled_ms) if seen.response is None else seen.response.throttle_time
         if throttle_ms <= 0:
             return
-        level = _level_of(self.cluster, seen.connection)
+        level = _connection_state(self.cluster, seen.connection)
         quota = (level is not None and level.throttled.quota) or self._QUOTAS[seen.row.api_key]
         burst = self._bursts.add((seen.client, quota), seen, self.WINDOW_MS)
         longest_ms = burst.sums["longest"] = max(burst.sums["longest"], throttle_ms)

@@ -29,7 +29,7 @@ HEARTBEAT_INTERVAL_MS: Final = 3_000
 _CLOSE: Final = translatable("Close the consumer before the application exits. After a crash, the group waits until {setting} expires.")
 
 
-def _removed(cluster: ClusterMirror, event: Event) -> list[tuple[MemberStep, SeenMember]]:
+def _removed_members(cluster: ClusterMirror, event: Event) -> list[tuple[MemberStep, SeenMember]]:
     assert isinstance(event, RebalanceStepped)
     gone = (step for step in event.members if step.phase == "gone")
     return [(step, member) for step in gone if (member := cluster.members.get(step.member_id)) is not None]
@@ -97,21 +97,23 @@ class MaxPollInterval(_Removal):
         api = seen.row.api_key
         if api == CLOSED:
             is_brisk = self.cluster.library(seen.client) in BASED_ON_LIBRDKAFKA
-            self._infer_from_open(seen.at_ms - (self.LIBRDKAFKA_CLOSES_WITHIN_MS if is_brisk else self.CLOSES_WITHIN_MS), seen.connection)
+            self._infer_from_open_connections(
+                seen.at_ms - (self.LIBRDKAFKA_CLOSES_WITHIN_MS if is_brisk else self.CLOSES_WITHIN_MS), seen.connection
+            )
         if (api == ApiKey.OFFSET_COMMIT and not self._leaves) or (request := seen.request) is None:
             return
         if api == ApiKey.LEAVE_GROUP:
             for leaving in request.members or [request]:
-                self._left(seen, getattr(leaving, "member_id", ""), getattr(leaving, "reason", None) or "")
+                self._on_leave(seen, getattr(leaving, "member_id", ""), getattr(leaving, "reason", None) or "")
         elif api in EPOCH_HEARTBEATS and request.member_epoch < 0:
-            self._left(seen, request.member_id, "")
+            self._on_leave(seen, request.member_id, "")
         elif api != ApiKey.OFFSET_COMMIT or seen.row.error_code:
             for member_id, leave in list(self._leaves.items()):
                 if (leave.member.connection, leave.member.group) == (seen.connection, request.group_id):
                     self._infer(member_id, seen.id)
 
     def on_event(self, event: Event) -> None:
-        for step, member in _removed(self.cluster, event):
+        for step, member in _removed_members(self.cluster, event):
             if step.silent_ms and _stopped_polling(self.cluster, member):
                 text = translatable(
                     "{client} stopped sending heartbeats and was removed from group {group}, probably because it did not poll "
@@ -129,15 +131,15 @@ class MaxPollInterval(_Removal):
         for member_id, leave in list(self._leaves.items()):
             if leave.member.connection not in self.cluster.connections:
                 del self._leaves[member_id]
-        self._infer_from_open(self.cluster.now_ms - self.CLOSES_WITHIN_MS)
+        self._infer_from_open_connections(self.cluster.now_ms - self.CLOSES_WITHIN_MS)
 
-    def _infer_from_open(self, left_before_ms: float, only: ConnectionId | None = None) -> None:
+    def _infer_from_open_connections(self, left_before_ms: float, only: ConnectionId | None = None) -> None:
         """Report members that stayed connected long after leaving the group, which rules out a normal consumer shutdown."""
         for member_id, (member, left_ms, _) in list(self._leaves.items()):
-            if only in (None, member.connection) and self._tells_interval(member) and left_ms <= left_before_ms:
+            if only in (None, member.connection) and self._sends_poll_interval(member) and left_ms <= left_before_ms:
                 self._infer(member_id)
 
-    def _left(self, seen: Seen, member_id: str, reason: str) -> None:
+    def _on_leave(self, seen: Seen, member_id: str, reason: str) -> None:
         member = self.cluster.members.get(member_id)
         if member is None or member.client != seen.client:
             return
@@ -151,12 +153,12 @@ class MaxPollInterval(_Removal):
         ):
             self._leaves[member_id] = _Leave(member, seen.at_ms, seen.id)
 
-    def _tells_interval(self, member: SeenMember) -> bool:
+    def _sends_poll_interval(self, member: SeenMember) -> bool:
         return self.cluster.library(member.client) in _LIBRARIES_SENDING_POLL_INTERVAL
 
     def _infer(self, member_id: str, *proof: RequestId) -> None:
         leave = self._leaves.pop(member_id)
-        if self._tells_interval(leave.member):
+        if self._sends_poll_interval(leave.member):
             text = translatable(
                 "{client} left group {group} but kept running, probably because it did not poll within {setting} ({limit})."
             )
@@ -198,7 +200,7 @@ class MissedHeartbeats(_Removal):
                     self.report(member.client, text, subject=name, group=name, proof=[member.heartbeat], severity=severity, advice=_CLOSE)
 
     def on_event(self, event: Event) -> None:
-        for step, member in _removed(self.cluster, event):
+        for step, member in _removed_members(self.cluster, event):
             if not step.silent_ms or _stopped_polling(self.cluster, member):
                 continue
             is_connected, is_calm = member.connection in self.cluster.connections, self.cluster.calm_ms > step.silent_ms
@@ -254,7 +256,7 @@ class MissedHeartbeats(_Removal):
         self.report(member.client, text, subject=member.group, group=member.group, proof=[member.heartbeat], advice=advice, setting="")
 
 
-class _Settled(NamedTuple):
+class _StableGroup(NamedTuple):
     at_ms: float
     size: int
 
@@ -277,7 +279,7 @@ class RebalanceLoop(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._settled: Recent[str, deque[_Settled]] = Recent(200)
+        self._settled: Recent[str, deque[_StableGroup]] = Recent(200)
         self._causes: Recent[str, str] = Recent(200)
 
     def on_event(self, event: Event) -> None:
@@ -288,7 +290,7 @@ class RebalanceLoop(ClientDiagnosis):
         if event.new_state != "Stable" or self.cluster.calm_ms < self.CALM_MS_MIN:
             return
         settled = self._settled.setdefault(name, deque(maxlen=1_000))
-        settled.append(_Settled(now_ms, event.members))
+        settled.append(_StableGroup(now_ms, event.members))
         while settled[0].at_ms < now_ms - self.WINDOW_MS:
             settled.popleft()
         if sum(rebalance.size == event.members for rebalance in settled) < self.RETURNS_MIN:

@@ -161,7 +161,7 @@ class DuplicatesByRetry(ClientDiagnosis):
             earlier = self._unconfirmed.get(key)
             lost_on = None if seen.row.is_delivered else seen.connection
             if earlier is not None and earlier.lost_on != seen.connection and header.base_timestamp <= earlier.max_timestamp:
-                doubled = earlier.prints & self._prints(part)
+                doubled = earlier.prints & self._fingerprints(part)
                 earlier.prints -= doubled
                 # If the capture truncated the batch, one fingerprint (the batch CRC) represents all its records.
                 count = header.record_count if header.crc in doubled else doubled.total()
@@ -172,10 +172,10 @@ class DuplicatesByRetry(ClientDiagnosis):
                 # The original request was delayed, and completed only after its retry had succeeded.
                 self._report(seen.client, part, header.record_count, write, _SeenWrite(retry[1], is_certain=True, is_excused=False))
             elif earlier is None or not earlier.prints or len(earlier.prints) >= self.PRINTS_MAX:
-                self._unconfirmed[key] = _Unconfirmed(write, header.max_timestamp, self._prints(part), lost_on)
+                self._unconfirmed[key] = _Unconfirmed(write, header.max_timestamp, self._fingerprints(part), lost_on)
             else:
                 earlier.write, earlier.max_timestamp = write, max(earlier.max_timestamp, header.max_timestamp)
-                earlier.prints += self._prints(part)
+                earlier.prints += self._fingerprints(part)
                 earlier.lost_on = lost_on
 
     def _write(self, seen: Seen, part: PartitionFacts) -> _SeenWrite | None:
@@ -190,7 +190,7 @@ class DuplicatesByRetry(ClientDiagnosis):
         is_calm = row.cause is ClosingCause.CLIENT and self.cluster.calm_ms > self.cluster.now_ms - seen.at_ms
         return _SeenWrite(seen.id, is_certain, is_excused=row.rule is None and not is_calm)
 
-    def _prints(self, part: PartitionFacts) -> Counter[int]:
+    def _fingerprints(self, part: PartitionFacts) -> Counter[int]:
         """Compute one fingerprint per record, because librdkafka may regroup records into different batches when it retries."""
         records = islice(part.records(), self.PRINTS_MAX)
         return Counter([hash((record.timestamp, record.key, record.value)) for record in records] or [part.batches[0].header.crc])
@@ -242,7 +242,13 @@ class AcksAllOnOneReplica(ClientDiagnosis):
     def on_request(self, seen: Seen) -> None:
         for part in seen.partitions if seen.row.is_delivered else ():
             state = self.cluster.view.get(PartitionKey(part.topic, part.partition))
-            if part.error_code or seen.request.acks != -1 or state is None or len(state.replicas) == 1 or not self._allows_one(part.topic):
+            if (
+                part.error_code
+                or seen.request.acks != -1
+                or state is None
+                or len(state.replicas) == 1
+                or not self._has_min_isr_one(part.topic)
+            ):
                 continue
             if len(state.isr) == 1:
                 self._topics[part.topic] = translatable(
@@ -255,13 +261,13 @@ class AcksAllOnOneReplica(ClientDiagnosis):
                 self._report(seen.id)
 
     def review(self) -> None:
-        fixed = [topic for topic in self._topics if not self._allows_one(topic)]
+        fixed = [topic for topic in self._topics if not self._has_min_isr_one(topic)]
         for topic in fixed:
             del self._topics[topic]
         if fixed and self._topics:
             self._report()
 
-    def _allows_one(self, name: str) -> bool:
+    def _has_min_isr_one(self, name: str) -> bool:
         return (topic := self.cluster.topics.get(name)) is not None and topic.min_insync_replicas == 1
 
     def _report(self, *proof: RequestId) -> None:

@@ -170,7 +170,7 @@ class BeganAtEnd(ClientDiagnosis):
 
 
 @dataclass(slots=True)
-class _Returns:
+class _Rewinds:
     last_offset: int  # taken from the last fetch that returned records
     offset: int  # the offset that the consumer rewinds to
     first_ms: float
@@ -191,7 +191,7 @@ class SameOffset(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._returns: Recent[tuple[ConnectionId, str, int], _Returns] = Recent()
+        self._returns: Recent[tuple[ConnectionId, str, int], _Rewinds] = Recent()
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.is_idle or not seen.row.is_delivered:
@@ -202,7 +202,7 @@ class SameOffset(ClientDiagnosis):
             key, offset = (seen.connection, part.topic, part.partition), part.asked_offset
             known = self._returns.get(key)
             if known is None or known.offset != offset <= known.last_offset:
-                self._returns[key] = _Returns(offset, offset, seen.at_ms, 2 if known and known.last_offset == offset else 1)
+                self._returns[key] = _Rewinds(offset, offset, seen.at_ms, 2 if known and known.last_offset == offset else 1)
                 continue
             known.last_offset = offset
             if offset != known.offset:

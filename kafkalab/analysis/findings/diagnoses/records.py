@@ -141,7 +141,7 @@ class HotPartition(ClientDiagnosis):
         return {partition: 0 if replica is None else replica.log_end_offset for partition, replica in enumerate(replicas)}
 
 
-def _by_fnv1a(key: bytes, partition_count: int) -> int:
+def _partition_by_fnv1a(key: bytes, partition_count: int) -> int:
     """Choose a partition like sarama's default partitioner, which treats the hash as signed."""
     state = 0x811C9DC5
     for byte in key:
@@ -153,12 +153,12 @@ _MURMUR2: Final = "murmur2"
 _HASHES: Final[Mapping[str, Callable[[bytes, int], int]]] = {
     _MURMUR2: partition_of,
     "CRC32": lambda key, partition_count: zlib.crc32(key) % partition_count,
-    "FNV-1a": _by_fnv1a,
+    "FNV-1a": _partition_by_fnv1a,
 }
 _DEFAULT_HASHES: Final = {LIBRDKAFKA: "CRC32", DOTNET: "CRC32", SARAMA: "FNV-1a"}
 
 
-class _Placed(NamedTuple):
+class _KeyPlacement(NamedTuple):
     partition: int
     client: Client
     hash_name: str  # the default hash function of the producer's library
@@ -189,7 +189,7 @@ class KeyInTwoPartitions(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._placed: Recent[tuple[str, bytes], _Placed] = Recent(5_000)
+        self._placed: Recent[tuple[str, bytes], _KeyPlacement] = Recent(5_000)
         self._split: Recent[str, set[bytes]] = Recent(200)  # topic -> up to KEYS_MIN keys seen in two partitions
         self._chosen_by_hand: Recent[str, None] = Recent()
 
@@ -203,9 +203,9 @@ class KeyInTwoPartitions(ClientDiagnosis):
                 continue
             before = self._placed.get((part.topic, key))
             if before is None:
-                self._placed[part.topic, key] = _Placed(part.partition, seen.client, own_hash, seen.id)
+                self._placed[part.topic, key] = _KeyPlacement(part.partition, seen.client, own_hash, seen.id)
             elif before.partition != part.partition and part.topic not in reported:
-                now = _Placed(part.partition, seen.client, own_hash, seen.id)
+                now = _KeyPlacement(part.partition, seen.client, own_hash, seen.id)
                 if self._judge(part.topic, topic.partitions, key, before, now):
                     reported.add(part.topic)
 
@@ -216,7 +216,7 @@ class KeyInTwoPartitions(ClientDiagnosis):
         for known in [known for known in self._placed if known[0] == event.topic]:
             del self._placed[known]
 
-    def _judge(self, topic: str, partition_count: int, key: bytes, *places: _Placed) -> bool:
+    def _judge(self, topic: str, partition_count: int, key: bytes, *places: _KeyPlacement) -> bool:
         """Report a record key if different hash functions sent it to different partitions. Return whether the key was reported."""
         chosen = {name: choose(key, partition_count) for name, choose in _HASHES.items()}
         names = [next((name for name in (place.hash_name, *chosen) if chosen[name] == place.partition), "") for place in places]
@@ -308,7 +308,7 @@ def looks_mistyped(name: str, other: str) -> bool:
     return is_swap or (at < len(short) - 1 and short[at + 1 :] == long[at + 1 :])
 
 
-class _AskedTopic(NamedTuple):
+class _RequestedTopic(NamedTuple):
     client: Client
     at_ms: float
     request: RequestId
@@ -326,7 +326,7 @@ class TopicByTypo(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._asked: Recent[str, _AskedTopic] = Recent(100)
+        self._asked: Recent[str, _RequestedTopic] = Recent(100)
         self._near: Recent[str, str] = Recent(100)  # created topic -> similar older topic
 
     def still_holds(self, finding: Finding) -> bool:
@@ -339,7 +339,7 @@ class TopicByTypo(ClientDiagnosis):
         elif seen.row.error_code and seen.response is not None and seen.request is not None and seen.request.allow_auto_topic_creation:
             for topic in seen.response.topics:
                 if topic.name and topic.error_code == Errors.UNKNOWN_TOPIC_OR_PARTITION:
-                    self._asked.setdefault(topic.name, _AskedTopic(seen.client, seen.at_ms, seen.id))
+                    self._asked.setdefault(topic.name, _RequestedTopic(seen.client, seen.at_ms, seen.id))
 
     def review(self) -> None:
         topics = self.cluster.topics

@@ -164,7 +164,7 @@ _HANDSHAKE_SETTINGS: Final[Mapping[str, str]] = {
 
 
 @dataclass(slots=True)
-class _Closing:
+class _ClosedConnection:
     at_ms: float
     listener: str
     request: RequestId
@@ -182,7 +182,7 @@ class RejectedConnection(ClientDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._closings: Recent[tuple[Client, str], _Closing] = Recent(200)  # keyed by client and the broker's explanation
+        self._closings: Recent[tuple[Client, str], _ClosedConnection] = Recent(200)  # keyed by client and the broker's explanation
         self._accepted_ms: Recent[Client, float] = Recent()  # when each client family last opened a connection that worked
 
     def on_request(self, seen: Seen) -> None:
@@ -190,7 +190,7 @@ class RejectedConnection(ClientDiagnosis):
         opened_ms = row.connection.opened_ms + row.connection.wall_offset_ms
         if row.api_key == CLOSED:
             if row.cause is ClosingCause.REFUSED and row.rule is None:
-                self._closings[seen.client, row.detail] = _Closing(opened_ms, row.connection.listener, seen.id)
+                self._closings[seen.client, row.detail] = _ClosedConnection(opened_ms, row.connection.listener, seen.id)
         elif row.is_delivered:
             # The client id is not yet known when a TLS handshake fails, so the failure is resolved as soon as any of the application's
             # clients succeeds.

@@ -27,7 +27,7 @@ their original bytes.
 """
 
 
-class _Written(NamedTuple):
+class _WrittenRecords(NamedTuple):
     """The sampled records that a request appended to one partition."""
 
     topic: str
@@ -43,11 +43,11 @@ class _Written(NamedTuple):
         return translatable("{partition} at offset {offset}").format(partition=name, offset=self.base_offset + record.offset)
 
 
-def _written(seen: Seen) -> Iterator[_Written]:
+def _written_records(seen: Seen) -> Iterator[_WrittenRecords]:
     for (topic, partition, offset), pairs in groupby(seen.records, lambda pair: (pair[0].topic, pair[0].partition, pair[0].offset)):
         # Skip the Kafka Streams internal topics in which the serialized data is wrapped in another format.
         if not topic.endswith(_STREAMS_TOPICS) and not any(name in topic.lower() for name in _STREAMS_JOIN_TOPICS):
-            yield _Written(topic, partition, offset, [record for _, record in pairs if not (record.headers and _is_exempt(record))])
+            yield _WrittenRecords(topic, partition, offset, [record for _, record in pairs if not (record.headers and _is_exempt(record))])
 
 
 def _is_exempt(record: Record) -> bool:
@@ -124,7 +124,7 @@ class UnknownSchemaId(ClientDiagnosis):
     def on_request(self, seen: Seen) -> None:
         if (catalog := self.cluster.schemas) is None:
             return
-        for written in _written(seen):
+        for written in _written_records(seen):
             for part in PARTS:
                 subject = subject_of(written.topic, part)
                 first = {schema_id_in(record, part): record for record in reversed(written.records)}
@@ -178,7 +178,7 @@ class RecordWithoutSchema(ClientDiagnosis):
     def on_request(self, seen: Seen) -> None:
         if (catalog := self.cluster.schemas) is None:
             return
-        for written in _written(seen):
+        for written in _written_records(seen):
             for part in PARTS:
                 subject = subject_of(written.topic, part)
                 plain = (record for record in written.records if self._is_plain(record, part))

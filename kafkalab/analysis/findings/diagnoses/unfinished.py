@@ -25,7 +25,7 @@ _FETCH_NAMES: Final = frozenset(API_SPECS[api].name for api in _FETCHES)
 _FLUSH: Final = translatable("Sending is asynchronous. Flush or close the producer, and wait for the result, before the application exits.")
 
 
-def _proof(client: TrackedClient) -> list[RequestId]:
+def _evidence(client: TrackedClient) -> list[RequestId]:
     return [] if client.last_request is None else [client.last_request]
 
 
@@ -98,13 +98,13 @@ class NeverSent(_RunDiagnosis):
             advice = translatable(
                 "Partitions are numbered from 0. Send to an existing partition, or let the producer choose the partition."
             )
-            self.report(client, text, advice=advice, proof=_proof(producer))
+            self.report(client, text, advice=advice, proof=_evidence(producer))
         elif instance.requested_topics:
             text = translatable("{client} looked up {topics} and exited without sending a record. Did it call flush()?")
-            self.report(client, text.format(client=client, topics=listed(sorted(instance.requested_topics))), proof=_proof(producer))
+            self.report(client, text.format(client=client, topics=listed(sorted(instance.requested_topics))), proof=_evidence(producer))
         elif instance.last_ms - instance.started_ms <= self.RUN_MS_MAX:
             text = translatable("{client} connected and exited without sending a record. Did it call flush()?")
-            self.report(client, text.format(client=client), proof=_proof(producer))
+            self.report(client, text.format(client=client), proof=_evidence(producer))
 
 
 class NeverFetched(_RunDiagnosis):
@@ -160,7 +160,7 @@ class NeverFetched(_RunDiagnosis):
             return
         client = client_key(consumer)
         span = seconds(instance.last_ms - instance.started_ms if instance.has_exited else self.IDLE_MS)
-        self.report(client, text.format(client=client, group=group, span=span), subject=group, group=group, proof=_proof(consumer))
+        self.report(client, text.format(client=client, group=group, span=span), subject=group, group=group, proof=_evidence(consumer))
 
 
 class UnreadRecords(_RunDiagnosis):
@@ -197,17 +197,17 @@ class UnreadRecords(_RunDiagnosis):
             text = translatable("{client} started at the end of {topic} and received no records. Offsets skipped: {count:,}.")
             text = text.format(client=client, topic=topic, count=skipped)
             advice = translatable("To read existing records, seek to the earliest offset, or see {setting}.")
-            self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_proof(consumer))
+            self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_evidence(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
             # Report only partition 0, which several libraries read by default. Reading any other single partition is probably deliberate.
             text = translatable("{client} read only partition 0 of {topic}, which has {count} partitions. Other partitions have records.")
-            self.report(client, text.format(client=client, topic=topic, count=count), subject=topic, topic=topic, proof=_proof(consumer))
+            self.report(client, text.format(client=client, topic=topic, count=count), subject=topic, topic=topic, proof=_evidence(consumer))
         else:
             self.resolve(client, topic)
 
 
 @dataclass(slots=True)
-class _Abandoned:
+class _AbandonedRequests:
     """Produce requests whose client closed the connection before the response arrived."""
 
     request: RequestId
@@ -227,7 +227,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
 
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
-        self._abandoned: Recent[tuple[TrackedClient, str], _Abandoned] = Recent(200)
+        self._abandoned: Recent[tuple[TrackedClient, str], _AbandonedRequests] = Recent(200)
 
     def on_request(self, seen: Seen) -> None:
         row = seen.row
@@ -235,7 +235,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
         for part in seen.partitions if is_abandoned or self._abandoned else ():
             key = (self.cluster.applications.client_of(seen), part.topic)
             if is_abandoned and seen.request.acks and self.cluster.calm_ms >= AFTERMATH_MS:
-                abandoned = self._abandoned.setdefault(key, _Abandoned(seen.id))
+                abandoned = self._abandoned.setdefault(key, _AbandonedRequests(seen.id))
                 abandoned.records += part.record_count
                 abandoned.last_ms = row.arrived_ms
             elif row.is_delivered and key in self._abandoned and row.connection.opened_ms > self._abandoned[key].last_ms:
@@ -264,7 +264,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
         for topic in producer.written_topics & application.writings.keys():
             counts = application.writings[topic].counts
             if (records := counts["in_doubt"] - counts["without_acks"]) > 0:
-                self._report_writes(producer, topic, records, _proof(producer))
+                self._report_writes(producer, topic, records, _evidence(producer))
 
     def _report_writes(self, producer: TrackedClient, topic: str, records: int, proof: list[RequestId]) -> None:
         client = client_key(producer)
@@ -279,7 +279,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
         if name in producer.instance.application.open_transactions and producer.written:
             text = translatable("{client} exited without ending transaction {name}, so the records in that transaction will be aborted.")
             advice = translatable("Commit or abort the transaction before exiting. An open transaction blocks read_committed consumers.")
-            self.report(client, text.format(client=client, name=name), subject=name, advice=advice, proof=_proof(producer))
+            self.report(client, text.format(client=client, name=name), subject=name, advice=advice, proof=_evidence(producer))
 
     def _examine_share_groups(self, consumer: TrackedClient) -> None:
         client = client_key(consumer)
@@ -289,7 +289,7 @@ class UnacknowledgedAtExit(_RunDiagnosis):
                 text = translatable("{client} exited without acknowledging any records, so share group {group} will redeliver them.")
                 advice = translatable("Acknowledge the records and commit the acknowledgments before exiting.")
                 self.report(
-                    client, text.format(client=client, group=group), subject=group, group=group, advice=advice, proof=_proof(consumer)
+                    client, text.format(client=client, group=group), subject=group, group=group, advice=advice, proof=_evidence(consumer)
                 )
 
 

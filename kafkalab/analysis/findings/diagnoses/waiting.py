@@ -66,7 +66,7 @@ class NoPartitions(ClientDiagnosis):
                     self.report(client, text, subject=name, group=name, proof=[member.join], advice=advice, setting=setting)
 
 
-class _Missing(NamedTuple):
+class _MissingTopic(NamedTuple):
     first_ms: float
     may_be_created: bool
     request: RequestId
@@ -88,7 +88,7 @@ class UnknownTopic(ClientDiagnosis):
     def __init__(self, cluster: ClusterMirror) -> None:
         super().__init__(cluster)
         self._groups: Recent[Client, str] = Recent()  # client -> group id
-        self._missing: Recent[tuple[Client, str], _Missing] = Recent(200)
+        self._missing: Recent[tuple[Client, str], _MissingTopic] = Recent(200)
 
     def on_request(self, seen: Seen) -> None:
         if seen.row.groups:
@@ -96,7 +96,7 @@ class UnknownTopic(ClientDiagnosis):
         elif seen.row.api_key == ApiKey.METADATA and seen.row.error_code and seen.request is not None and seen.response is not None:
             for topic in seen.response.topics:
                 if topic.name and topic.error_code == Errors.UNKNOWN_TOPIC_OR_PARTITION:
-                    missing = _Missing(seen.at_ms, seen.request.allow_auto_topic_creation, seen.id)
+                    missing = _MissingTopic(seen.at_ms, seen.request.allow_auto_topic_creation, seen.id)
                     self._missing.setdefault((seen.client, topic.name), missing)
 
     def review(self) -> None:
@@ -151,7 +151,7 @@ class AddressNotReached(ClientDiagnosis):
     def on_request(self, seen: Seen) -> None:
         row, referral = seen.row, self._referrals.get(seen.client)
         if row.api_key not in _BOOTSTRAP_APIS or (
-            referral and referral.is_elsewhere and _same(row.connection.local_address, referral.address)
+            referral and referral.is_elsewhere and _is_same_address(row.connection.local_address, referral.address)
         ):
             self._working[seen.client] = None
             if self._referrals.pop(seen.client, None):
@@ -198,10 +198,12 @@ def _referral_of(seen: Seen) -> _Referral | None:
         return None
     broker = next((broker for broker in brokers if broker.node_id == here), brokers[0])
     address, reached_at = f"{broker.host}:{broker.port}", seen.row.connection.local_address
-    return _Referral(seen.at_ms, seen.id, broker.node_id, address, reached_at, broker.node_id == here and not _same(address, reached_at))
+    return _Referral(
+        seen.at_ms, seen.id, broker.node_id, address, reached_at, broker.node_id == here and not _is_same_address(address, reached_at)
+    )
 
 
-def _same(address: str, other: str) -> bool:
+def _is_same_address(address: str, other: str) -> bool:
     (host, _, port), (other_host, _, other_port) = address.rpartition(":"), other.rpartition(":")
     host, other_host = host.strip("[]"), other_host.strip("[]")
     return port == other_port and (host == other_host or (host in _LOOPBACK and other_host in _LOOPBACK))

@@ -44,7 +44,7 @@ def authorize(access: Access, request: AddPartitionsToTxnRequest) -> AddPartitio
     if not refused:
         return None
     partitions = _partitions_of(topics)
-    results = dict(_unknown(access.services, partitions) or dict.fromkeys(partitions, Errors.OPERATION_NOT_ATTEMPTED))
+    results = dict(_unknown_partition_errors(access.services, partitions) or dict.fromkeys(partitions, Errors.OPERATION_NOT_ATTEMPTED))
     results.update(dict.fromkeys(_partitions_of(refused), Errors.TOPIC_AUTHORIZATION_FAILED))
     return {"results_by_topic_v3_and_below": _by_topic(results, access.ctx.version)}
 
@@ -96,7 +96,7 @@ def _add(
 ) -> None:
     """Add the partitions to the transaction. If any partition does not exist, no partition is added."""
     partitions = _partitions_of(topics)
-    if unknown := _unknown(services, partitions):
+    if unknown := _unknown_partition_errors(services, partitions):
         respond(unknown)
         return
 
@@ -117,7 +117,7 @@ def _verify(
     respond: Callable[[Results], None],
 ) -> None:
     partitions = _partitions_of(topics)
-    results: Results | None = _unknown(services, partitions)
+    results: Results | None = _unknown_partition_errors(services, partitions)
     if not results:
         try:
             results = services.transactions.verify_partitions(transactional_id, producer, partitions)
@@ -130,7 +130,7 @@ def _partitions_of(topics: Sequence[AddPartitionsToTxnRequest.Topic | AddPartiti
     return [TopicPartition(topic.name, partition) for topic in topics for partition in topic.partitions]
 
 
-def _unknown(services: Services, partitions: list[TopicPartition]) -> Results | None:
+def _unknown_partition_errors(services: Services, partitions: list[TopicPartition]) -> Results | None:
     """Return per-partition errors if any partition does not exist, or None if all partitions exist."""
     missing = {tp for tp in partitions if services.image.partition(*tp) is None}
     if not missing:

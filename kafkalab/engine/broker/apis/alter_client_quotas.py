@@ -56,7 +56,7 @@ def _plan(controller: QuorumController, request: AlterClientQuotasRequest) -> Pl
         entity = tuple(sorted({part.entity_type: part.entity_name for part in entry.entity}.items()))
         changes = {op.key: None if op.remove else op.value for op in entry.ops}
         if entity in results or len(changes) < len(entry.ops):
-            results[entity] = ApiError(Errors.INVALID_REQUEST, f"Ignoring duplicate entity {_text(entity)}")
+            results[entity] = ApiError(Errors.INVALID_REQUEST, f"Ignoring duplicate entity {_format_entity(entity)}")
             continue
         try:
             records += _alter_one(controller, entity, changes)
@@ -140,7 +140,7 @@ def quota_row(entity: QuotaEntityKey, refusal: ApiError | None) -> AlterClientQu
     }
 
 
-def _text(entity: QuotaEntityKey) -> str:
+def _format_entity(entity: QuotaEntityKey) -> str:
     """Format an entity as it appears in Kafka's error messages."""
     parts = ", ".join(f"{kind}={'null' if name is None else name}" for kind, name in entity)
     return f"ClientQuotaEntity(entries={{{parts}}})"

@@ -69,7 +69,7 @@ def _plan(controller: QuorumController, request: AlterPartitionRequest) -> Plan[
     return Plan(response={"throttle_time": 0, "error_code": 0, "topics": topics}, records=records, causes=causes)
 
 
-def _wanted_isr(data: AlterPartitionRequest.Partition) -> tuple[tuple[int, int], ...]:
+def _proposed_isr(data: AlterPartitionRequest.Partition) -> tuple[tuple[int, int], ...]:
     """The (broker id, broker epoch) pairs of the proposed ISR. The epoch is -1 in version 2, which has no epochs."""
     if hasattr(data, "new_isr"):
         return tuple((broker_id, -1) for broker_id in data.new_isr)
@@ -89,7 +89,7 @@ def _alter_one(
     partition = topic.partitions.get(data.partition_index)
     if partition is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)
-    wanted = _wanted_isr(data)
+    wanted = _proposed_isr(data)
     isr = tuple(member for member, _ in wanted)
     _check(broker_id, partition, data, isr)
     _check_members(controller, wanted)

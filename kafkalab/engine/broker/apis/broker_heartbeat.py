@@ -85,10 +85,10 @@ def _answer(
     registered_at = controller.image.broker_record_offset(broker.broker_id)
     is_caught_up = broker.is_migrating_zk_broker or request.current_metadata_offset >= registered_at
     if broker.fenced:
-        return _heartbeat_of_fenced(controller, broker, request, is_caught_up)
+        return _process_fenced_heartbeat(controller, broker, request, is_caught_up)
     is_leaving = broker.in_controlled_shutdown or session.controlled_shutdown_offset >= 0
     if is_leaving:
-        done = not controller.elections.leads_anything(broker.broker_id) and _all_know_new_leaders(controller, session)
+        done = not controller.elections.leads_anything(broker.broker_id) and _leader_changes_propagated(controller, session)
         return _allow_shutdown(controller, broker, is_caught_up) if done else _reply(broker, is_caught_up)
     if request.want_shut_down:
         if request.want_fence or not controller.elections.leads_anything(broker.broker_id):
@@ -118,7 +118,7 @@ def _reply(
     )
 
 
-def _heartbeat_of_fenced(
+def _process_fenced_heartbeat(
     controller: QuorumController, broker: BrokerRegistration, request: BrokerHeartbeatRequest, is_caught_up: bool
 ) -> Plan[BrokerHeartbeatResponse.Body]:
     if request.want_shut_down:
@@ -145,7 +145,7 @@ def _start_controlled_shutdown(
     return plan
 
 
-def _all_know_new_leaders(controller: QuorumController, session: BrokerSession) -> bool:
+def _leader_changes_propagated(controller: QuorumController, session: BrokerSession) -> bool:
     """Whether the leader changes caused by a controlled shutdown have reached every active broker that reads the metadata log."""
     for other in controller.image.brokers.values():
         if other.is_active and not other.is_migrating_zk_broker:

@@ -75,7 +75,7 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
 
     records: list[MetadataRecord] = []
     if not is_same:
-        records += _shutdown_of(controller, broker_id, existing, request.previous_broker_epoch)
+        records += _shutdown_records(controller, broker_id, existing, request.previous_broker_epoch)
     keeps = existing if is_same else None
     broker_epoch = controller.image.offset + 1 if keeps is None else keeps.broker_epoch
     records.append(
@@ -103,7 +103,7 @@ def _plan(controller: QuorumController, request: BrokerRegistrationRequest) -> P
     )
 
 
-def _shutdown_of(
+def _shutdown_records(
     controller: QuorumController, broker_id: int, existing: BrokerRegistration | None, previous_broker_epoch: int
 ) -> Sequence[MetadataRecord]:
     """Return the partition changes that remove the broker's previous incarnation from leadership and from all ISRs.

@@ -40,7 +40,7 @@ def _plan(authorizer: Authorizer, controller: QuorumController, request: CreateA
     rows: list[CreateAclsResponse.Result.Body] = []
     for creation in request.creations:
         acl = Acl.of(creation, creation, creation.resource_pattern_type)
-        error, fault = Errors.INVALID_REQUEST, _fault(acl)
+        error, fault = Errors.INVALID_REQUEST, _validation_error(acl)
         if not fault and "/" in acl.host:
             if metadata_version_of(controller.image) < HOST_RANGES_SINCE:
                 error, fault = Errors.UNSUPPORTED_VERSION, "CIDR-based ACL host patterns require metadata version 4.4-IV1 or higher."
@@ -55,7 +55,7 @@ def _plan(authorizer: Authorizer, controller: QuorumController, request: CreateA
     return Plan(response={"results": rows}, records=records)
 
 
-def _fault(acl: Acl) -> str:
+def _validation_error(acl: Acl) -> str:
     """Return Kafka's error message for an invalid ACL, or an empty string if the ACL is valid."""
     if acl.resource_type is ResourceType.CLUSTER and acl.resource_name != CLUSTER_NAME:
         return f"The only valid name for the CLUSTER resource is {CLUSTER_NAME}"

@@ -50,7 +50,7 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: CreatePart
         try:
             if counts[name] > 1:
                 raise ApiError(Errors.INVALID_REQUEST, "Duplicate topic name.")
-            added = _more_partitions(controller, wanted)
+            added = _new_partition_records(controller, wanted)
             if ctx.quota is not None:
                 ctx.quota.mutate(len(added), may_refuse=ctx.version >= QUOTA_ERROR_FROM)
             records += added
@@ -60,7 +60,7 @@ def _plan(ctx: RequestContext, controller: QuorumController, request: CreatePart
     return Plan(response={"throttle_time": 0, "results": rows}, records=() if request.validate_only else records)
 
 
-def _more_partitions(controller: QuorumController, wanted: CreatePartitionsRequest.Topic) -> list[MetadataRecord]:
+def _new_partition_records(controller: QuorumController, wanted: CreatePartitionsRequest.Topic) -> list[MetadataRecord]:
     topic = controller.image.topic(wanted.name)
     if topic is None:
         raise ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION)

@@ -59,13 +59,13 @@ def handle(services: ControllerServices, ctx: RequestContext[CreateTopicsRespons
         # Report failures only for requests forwarded from clients. When a broker auto-creates a topic, it reports any failure itself and
         # suppresses repeats.
         if ctx.is_forwarded and not request.validate_only:
-            _report_refusals(services, body)
+            _report_failures(services, body)
         ctx.respond(body)
 
     services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout, respond=respond)
 
 
-def _report_refusals(services: ControllerServices, body: CreateTopicsResponse.Body) -> None:
+def _report_failures(services: ControllerServices, body: CreateTopicsResponse.Body) -> None:
     at_ms = services.clock.wall_ms()
     for row in body["topics"]:
         error = Errors.of(row["error_code"])

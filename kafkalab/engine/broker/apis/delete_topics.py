@@ -41,7 +41,7 @@ def handle(services: ControllerServices, ctx: RequestContext[DeleteTopicsRespons
     services.submit(ctx, request, partial(_plan, ctx), error_response, timeout_ms=request.timeout)
 
 
-def _asked(request: DeleteTopicsRequest) -> list[tuple[str | None, uuid.UUID | None]]:
+def _requested_topics(request: DeleteTopicsRequest) -> list[tuple[str | None, uuid.UUID | None]]:
     """Return the requested topics as (name, id) pairs."""
     # Versions before 6 identify topics only by name, in a separate field.
     return [(topic.name, topic.topic_id) for topic in request.topics] + [(name, None) for name in getattr(request, "topic_names", ())]
@@ -71,7 +71,7 @@ def _refusal(
 
 def _plan(ctx: RequestContext, controller: QuorumController, request: DeleteTopicsRequest) -> Plan[DeleteTopicsResponse.Body]:
     image = controller.image
-    asked = _asked(request)
+    asked = _requested_topics(request)
     rows: list[DeleteTopicsResponse.Response.Body] = []
     if ctx.access is not None:
         refused = {topic: refusal for topic in asked if (refusal := _refusal(ctx.access, image, *topic)) is not None}
@@ -135,6 +135,7 @@ def _topic_to_delete(
 def error_response(request: DeleteTopicsRequest, error: Errors, message: str | None, version: int) -> DeleteTopicsResponse.Body:
     """Build a response with the error set on each topic, using the name or id from the request."""
     rows: list[DeleteTopicsResponse.Response.Body] = [
-        {"name": name, "topic_id": topic_id, "error_code": int(error), "error_message": message} for name, topic_id in _asked(request)
+        {"name": name, "topic_id": topic_id, "error_code": int(error), "error_message": message}
+        for name, topic_id in _requested_topics(request)
     ]
     return {"throttle_time": 0, "responses": rows}

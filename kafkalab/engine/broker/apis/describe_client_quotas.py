@@ -29,7 +29,7 @@ authorize = on_cluster(AclOperation.DESCRIBE_CONFIGS)
 
 def handle(services: BrokerServices, ctx: RequestContext, request: DescribeClientQuotasRequest) -> DescribeClientQuotasResponse.Body:
     """Return the entities that match every component of the filter. With ``strict``, entities with additional components are excluded."""
-    exact, specified = _filter(request.components)
+    exact, specified = _parse_filter(request.components)
 
     def matches(entity: QuotaEntityKey) -> bool:
         parts = dict(entity)
@@ -50,7 +50,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: DescribeClien
     return {"throttle_time": 0, "error_code": 0, "error_message": None, "entries": entries}
 
 
-def _filter(components: Sequence[DescribeClientQuotasRequest.Component]) -> tuple[dict[str, str | None], set[str]]:
+def _parse_filter(components: Sequence[DescribeClientQuotasRequest.Component]) -> tuple[dict[str, str | None], set[str]]:
     """Parse a filter into two parts: the exact name to match for each entity type, and the entity types for which any name matches.
 
     A name of None selects the default entity.

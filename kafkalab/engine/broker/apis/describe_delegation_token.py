@@ -30,13 +30,13 @@ def handle(services: BrokerServices, ctx: RequestContext, request: DescribeDeleg
     rows: list[DescribeDelegationTokenResponse.Token.Body] = []
     for token in services.image.delegation_tokens.values():
         parties = {token.owner, token.requester, *token.renewers}
-        if (asked is None or asked & parties) and (str(ctx.principal) in parties or _may_see(ctx, token)):
+        if (asked is None or asked & parties) and (str(ctx.principal) in parties or _can_describe(ctx, token)):
             renewers = [tokens.principal_fields(Principal.parse(renewer)) for renewer in token.renewers]
             rows.append({**tokens.token_fields(token, token_hmac(services.config, token.token_id)), "renewers": renewers})
     return {"error_code": Errors.NONE, "tokens": rows}
 
 
-def _may_see(ctx: RequestContext, token: DelegationTokenRecord) -> bool:
+def _can_describe(ctx: RequestContext, token: DelegationTokenRecord) -> bool:
     return (
         ctx.access is None
         or ctx.access.allows(AclOperation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.token_id, audit=False)

@@ -51,7 +51,7 @@ _WRONG_LEADER: Final = frozenset({Errors.NOT_LEADER_OR_FOLLOWER, Errors.FENCED_L
 def authorize(access: Access, request: FetchRequest) -> FetchResponse.Body | None:
     """Followers need ClusterAction. Consumers need Read on each topic, including topics in their fetch session.
 
-    See :func:`_refuse_unreadable`.
+    See :func:`_deny_unauthorized`.
     """
     replica_id = request.replica_state.replica_id if access.ctx.version >= REPLICA_STATE_FROM else request.replica_id
     if replica_id < 0 or access.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER):
@@ -124,7 +124,7 @@ def handle(services: BrokerServices, ctx: RequestContext[FetchResponse.Body], re
         session = context.session
         if session is not None and uses_ids and session.image_offset != services.image.offset:
             session.image_offset = services.image.offset
-            _rename(services, context.items)
+            _refresh_topics(services, context.items)
     quota = manager.quotas.leader
     # As in Kafka, fetch.max.bytes also limits followers.
     max_bytes = min(request.max_bytes, manager.fetch_max_bytes)
@@ -140,7 +140,7 @@ def handle(services: BrokerServices, ctx: RequestContext[FetchResponse.Body], re
                 if item.key[0].endswith(CHANGELOG) and (hosted := manager.partition(item.key))
             )
         if ctx.access is not None:
-            _refuse_unreadable(ctx.access, context.items)
+            _deny_unauthorized(ctx.access, context.items)
         if ctx.quota is not None:
             max_bytes = min(max_bytes, ctx.quota.fetch_bytes_max())
     sends_files = ctx.connection.sends_files
@@ -173,7 +173,7 @@ def handle_on_controller(services: ControllerServices, ctx: RequestContext[Fetch
     services.raft.handle_fetch(request, ctx.respond)
 
 
-def _refuse_unreadable(access: Permissions, items: list[FetchItem]) -> None:
+def _deny_unauthorized(access: Permissions, items: list[FetchItem]) -> None:
     """Check Read access on every request, because ACLs can change during a fetch session."""
     refused = int(Errors.TOPIC_AUTHORIZATION_FAILED)
     errors: dict[str, int] = {}
@@ -185,7 +185,7 @@ def _refuse_unreadable(access: Permissions, items: list[FetchItem]) -> None:
             item.error = errors[name]
 
 
-def _rename(services: BrokerServices, items: list[FetchItem]) -> None:
+def _refresh_topics(services: BrokerServices, items: list[FetchItem]) -> None:
     """Update the fetch session entries for topics that were created or deleted since the session's last request."""
     image = services.image
     for item in items:

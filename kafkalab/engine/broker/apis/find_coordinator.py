@@ -38,7 +38,7 @@ def authorize(access: Access, request: FindCoordinatorRequest) -> FindCoordinato
     elif access.ctx.version >= BATCHED_FROM:
         access.sift(request, "coordinator_keys", AclOperation.DESCRIBE, kind)
     elif not access.allows(AclOperation.DESCRIBE, kind, request.key):
-        return _alone(_none(ERRORS[kind], MESSAGES[kind]))
+        return _single_key_response(_no_coordinator(ERRORS[kind], MESSAGES[kind]))
     return None
 
 
@@ -47,10 +47,10 @@ def handle(services: BrokerServices, ctx: RequestContext, request: FindCoordinat
     if ctx.version >= BATCHED_FROM:
         keys = request.coordinator_keys
         return {"coordinators": [{"key": key, **_find(services, ctx, request.key_type, key)} for key in keys]}
-    return _alone(_find(services, ctx, request.key_type, request.key))
+    return _single_key_response(_find(services, ctx, request.key_type, request.key))
 
 
-def _alone(found: FindCoordinatorResponse.Coordinator.Body) -> FindCoordinatorResponse.Body:
+def _single_key_response(found: FindCoordinatorResponse.Coordinator.Body) -> FindCoordinatorResponse.Body:
     """Build the response for the API versions that look up only one coordinator per request."""
     return {
         "error_code": found["error_code"],
@@ -64,31 +64,33 @@ def _alone(found: FindCoordinatorResponse.Coordinator.Body) -> FindCoordinatorRe
 def _find(services: BrokerServices, ctx: RequestContext, key_type: int, key: str) -> FindCoordinatorResponse.Coordinator.Body:
     if key_type == SHARE and ctx.version >= SHARE_FROM:
         if services.zookeeper is not None or not _SHARE_KEY.fullmatch(key):
-            return _none(Errors.INVALID_REQUEST, "The share coordinator needs KRaft, and a key of the form group:topicId:partition.")
+            return _no_coordinator(
+                Errors.INVALID_REQUEST, "The share coordinator needs KRaft, and a key of the form group:topicId:partition."
+            )
         topic, number = SHARE_GROUP_STATE_TOPIC, services.share_coordinator.partition_for(key)
     elif key_type == GROUP:
         topic, number = OFFSETS_TOPIC, services.group_coordinator.partition_for(key)
     elif key_type == TRANSACTION:
         topic, number = TRANSACTIONS_TOPIC, services.transactions.partition_for(key)
     else:
-        return _none(Errors.INVALID_REQUEST, f"There is no coordinator of type {key_type}.")
+        return _no_coordinator(Errors.INVALID_REQUEST, f"There is no coordinator of type {key_type}.")
     if topic not in services.image.topics_by_name:
         services.topic_creation.create([topic])
-        return _none(Errors.COORDINATOR_NOT_AVAILABLE, NOT_AVAILABLE_MESSAGE)
+        return _no_coordinator(Errors.COORDINATOR_NOT_AVAILABLE, NOT_AVAILABLE_MESSAGE)
     partition = services.image.partition(topic, number)
     broker = services.image.brokers.get(partition.leader) if partition is not None else None
     address = broker.listeners.get(ctx.connection.listener_name) if broker is not None and not broker.fenced else None
     if broker is None or address is None:
-        return _none(Errors.COORDINATOR_NOT_AVAILABLE, NOT_AVAILABLE_MESSAGE)
+        return _no_coordinator(Errors.COORDINATOR_NOT_AVAILABLE, NOT_AVAILABLE_MESSAGE)
     return {"error_code": Errors.NONE, "error_message": None, "node_id": broker.broker_id, "host": address[0], "port": address[1]}
 
 
-def _none(error: Errors, message: str | None) -> FindCoordinatorResponse.Coordinator.Body:
+def _no_coordinator(error: Errors, message: str | None) -> FindCoordinatorResponse.Coordinator.Body:
     return {"error_code": error, "error_message": message, "node_id": -1, "host": "", "port": -1}
 
 
 def error_response(request: FindCoordinatorRequest, error: Errors, message: str | None, version: int) -> FindCoordinatorResponse.Body:
     """Build a response with the error set on each key."""
     if version >= BATCHED_FROM:
-        return {"coordinators": [{"key": key, **_none(error, message)} for key in request.coordinator_keys]}
-    return _alone(_none(error, message))
+        return {"coordinators": [{"key": key, **_no_coordinator(error, message)} for key in request.coordinator_keys]}
+    return _single_key_response(_no_coordinator(error, message))

@@ -38,13 +38,13 @@ def _plan(controller: QuorumController, request: ListPartitionReassignmentsReque
     topics: list[ListPartitionReassignmentsResponse.Topic.Body] = []
     for name, partition_ids in asked:
         topic = controller.image.topic(name)
-        rows = [] if topic is None else [row for index in partition_ids if (row := _under_way(topic, index)) is not None]
+        rows = [] if topic is None else [row for index in partition_ids if (row := _ongoing_reassignment(topic, index)) is not None]
         if rows:
             topics.append({"name": name, "partitions": rows})
     return Plan(response={"throttle_time": 0, "error_code": 0, "error_message": None, "topics": topics})
 
 
-def _under_way(topic: TopicImage, partition_id: int) -> ListPartitionReassignmentsResponse.Partition.Body | None:
+def _ongoing_reassignment(topic: TopicImage, partition_id: int) -> ListPartitionReassignmentsResponse.Partition.Body | None:
     partition = topic.partitions.get(partition_id)
     if partition is None or not partition.is_reassigning:
         return None

@@ -27,7 +27,7 @@ BY_ID_FROM: Final = 12
 """The first version that can request topics by id. Versions 10 and 11 define the topic id field, but clients must not use it."""
 
 authorize = in_handler
-"""The handler checks permissions; see :func:`_is_refused`. A request for all topics returns only the topics that the client may
+"""The handler checks permissions; see :func:`_is_denied`. A request for all topics returns only the topics that the client may
 describe.
 """
 
@@ -48,7 +48,7 @@ def handle(services: BrokerServices, ctx: RequestContext, request: MetadataReque
         names = image.topics_by_name if ctx.access is None else filter(ctx.access.sees_topic, image.topics_by_name)
         topics = [_topic(services, image.topics_by_name[name], listener, version) for name in sorted(names)]
     else:
-        topics = _asked_for(services, ctx, request)
+        topics = _describe_requested_topics(services, ctx, request)
     alive = [broker["node_id"] for broker in brokers]
     return {
         "brokers": brokers,
@@ -68,7 +68,7 @@ def _with_operations(ctx: RequestContext, topic: MetadataResponse.Topic.Body) ->
     return {**topic, "topic_authorized_operations": authorized_operations(ctx, ResourceType.TOPIC, topic["name"])}
 
 
-def _is_refused(access: Permissions, image: MetadataImage, asked: MetadataRequest.Topic, *, may_create: bool) -> bool:
+def _is_denied(access: Permissions, image: MetadataImage, asked: MetadataRequest.Topic, *, may_create: bool) -> bool:
     """Whether access to a topic is denied.
 
     The client needs Describe on the topic. Auto-creation also requires Create on the topic or the cluster.
@@ -86,7 +86,9 @@ def _is_refused(access: Permissions, image: MetadataImage, asked: MetadataReques
     )
 
 
-def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataRequest) -> list[MetadataResponse.Topic.Body]:
+def _describe_requested_topics(
+    services: BrokerServices, ctx: RequestContext, request: MetadataRequest
+) -> list[MetadataResponse.Topic.Body]:
     image, listener, version = services.image, ctx.connection.listener_name, ctx.version
     may_create = (version < 4 or request.allow_auto_topic_creation) and services.config.get_boolean("auto.create.topics.enable")
     topics: list[MetadataResponse.Topic.Body] = []
@@ -104,7 +106,7 @@ def _asked_for(services: BrokerServices, ctx: RequestContext, request: MetadataR
         if key in seen:
             continue
         seen.add(key)
-        if ctx.access is not None and _is_refused(ctx.access, image, asked, may_create=may_create):
+        if ctx.access is not None and _is_denied(ctx.access, image, asked, may_create=may_create):
             told = asked.name if topic_id is None else None
             topics.append({"error_code": Errors.TOPIC_AUTHORIZATION_FAILED, "name": told, "topic_id": topic_id, "partitions": []})
             continue

@@ -35,7 +35,7 @@ BATCHED_FROM: Final = 8
 TOPIC_IDS_FROM: Final = 10
 
 _Offsets = Mapping[TopicPartition, OffsetCommitValue]
-_SEEN_BY_FETCHERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
+_ERRORS_FOR_OLDER_CONSUMERS: Final = {Errors.COORDINATOR_NOT_AVAILABLE: Errors.NOT_COORDINATOR}
 """Older consumers do not expect COORDINATOR_NOT_AVAILABLE from this API, so it is replaced with NOT_COORDINATOR, which makes them
 rediscover the coordinator.
 """
@@ -81,7 +81,9 @@ def handle(services: BrokerServices, ctx: RequestContext[OffsetFetchResponse.Bod
     def answered(index: int, answer: OffsetFetchResponse.Group.Body) -> None:
         answers[index] = answer
         if len(answers) == len(groups):
-            ctx.respond({"groups": [answers[position] for position in range(len(groups))]} if is_batched else _alone(answer))
+            ctx.respond(
+                {"groups": [answers[position] for position in range(len(groups))]} if is_batched else _single_group_response(answer)
+            )
 
     if not groups:
         ctx.respond({"groups": ()})
@@ -132,7 +134,7 @@ def _fetch_group(
 
     def answer(error: Errors, offsets: _Offsets, unstable: Container[TopicPartition]) -> None:
         if error:
-            respond(_group_error(group, _SEEN_BY_FETCHERS.get(error, error), ctx.version))
+            respond(_group_error(group, _ERRORS_FOR_OLDER_CONSUMERS.get(error, error), ctx.version))
         elif names is None:
             respond(_group(group, _all_topics(image, offsets, unstable, ctx.version)))
         else:
@@ -220,7 +222,7 @@ def _group_error(group: _Group, error: Errors, version: int) -> OffsetFetchRespo
     return {"topics": topics, "error_code": Errors.NONE}
 
 
-def _alone(group: OffsetFetchResponse.Group.Body) -> OffsetFetchResponse.Body:
+def _single_group_response(group: OffsetFetchResponse.Group.Body) -> OffsetFetchResponse.Body:
     """Build the response for the older API versions, which cover a single group and have no topic ids."""
     return {
         "error_code": group["error_code"],
@@ -232,4 +234,4 @@ def error_response(request: OffsetFetchRequest, error: Errors, message: str | No
     """Build a response with the error set on each group."""
     if version >= BATCHED_FROM:
         return {"groups": [_group_error(group, error, version) for group in request.groups]}
-    return _alone(_group_error(request, error, version))
+    return _single_group_response(_group_error(request, error, version))

@@ -179,7 +179,7 @@ def _append_verified(
         for asked, name in names.items():
             for key, error in errors.items():
                 if key[0] == name:
-                    refused[asked, key[1]] = _unverified(error, adds_partitions=adds_partitions)
+                    refused[asked, key[1]] = _verification_error(error, adds_partitions=adds_partitions)
                     del entries[key]
         respond = partial(_respond_merged, services, ctx, request.acks, topics, names, entries, refused)
         ctx.appended = []
@@ -195,7 +195,7 @@ def _append_verified(
     services.verifier.verify(writer, first_sequences, verified)
 
 
-def _unverified(error: Errors, *, adds_partitions: bool) -> ProduceResult:
+def _verification_error(error: Errors, *, adds_partitions: bool) -> ProduceResult:
     """Build the error result for a partition that the coordinator did not confirm as part of the transaction."""
     if error is Errors.INVALID_TXN_STATE:
         return ProduceResult(error, message="Partition was not added to the transaction")
@@ -236,7 +236,7 @@ def _respond(
 ) -> None:
     """Send the response. ``results`` holds the per-partition results in request order."""
     if acks == 0:
-        _finish_unanswered(ctx, topics, results)
+        _complete_without_response(ctx, topics, results)
         return
     version = ctx.version
     stats = ctx.connection.stats
@@ -280,7 +280,7 @@ def _respond(
         ctx.respond({"responses": responses, "node_endpoints": hints.endpoints()})
 
 
-def _finish_unanswered(ctx: RequestContext, topics: list[AskedTopic], results: list[ProduceResult]) -> None:
+def _complete_without_response(ctx: RequestContext, topics: list[AskedTopic], results: list[ProduceResult]) -> None:
     """Complete an acks=0 request without sending a response. As in Kafka, the connection is closed if there was an error."""
     failed = [result for result in results if result.error]
     if not failed:

@@ -100,7 +100,7 @@ class RequestQuota:
         A throttled fetch returns no records, so its bytes are not counted.
         """
         self._charge(FETCH, size_bytes)
-        if self._look(FETCH) | self._look(REQUEST):
+        if self._check_quota(FETCH) | self._check_quota(REQUEST):
             self._charge(FETCH, -size_bytes)
             return False
         return True
@@ -112,11 +112,11 @@ class RequestQuota:
 
         :raises ApiError: THROTTLING_QUOTA_EXCEEDED if the quota was already exhausted.
         """
-        if self._look(MUTATION) and may_refuse:
+        if self._check_quota(MUTATION) and may_refuse:
             raise ApiError(Errors.THROTTLING_QUOTA_EXCEEDED, "The throttling quota has been exceeded.")
         self._charge(MUTATION, partitions)
         if not may_refuse:
-            self._look(MUTATION)
+            self._check_quota(MUTATION)
 
     def _account(self, name: str) -> QuotaAccount | None:
         return None if self._stats.peer_node_id >= 0 and self._api_key in _ALSO_OF_BROKERS else self._accounts.get(name)
@@ -125,7 +125,7 @@ class RequestQuota:
         if (account := self._account(name)) is not None:
             account.meter.add(amount, self._clock.now_ms())
 
-    def _look(self, name: str) -> bool:
+    def _check_quota(self, name: str) -> bool:
         """Return whether the named quota is exceeded. Also update the request's throttle time, which is the longest time that any quota
         requires.
         """
@@ -135,10 +135,10 @@ class RequestQuota:
         # example during a GC pause.
         most_ms = self._windows.size_ms if name == REQUEST else _INT32_MAX
         throttle_ms = round(min(account.meter.throttle_ms(account.limit, self._clock.now_ms()), most_ms))
-        self._raise_to(throttle_ms, name)
+        self._increase_throttle(throttle_ms, name)
         return throttle_ms > 0
 
-    def _raise_to(self, throttle_ms: int, name: str) -> None:
+    def _increase_throttle(self, throttle_ms: int, name: str) -> None:
         if throttle_ms > self._throttle_ms:
             self._throttle_ms, self._exceeded = throttle_ms, name
 
@@ -147,9 +147,9 @@ class RequestQuota:
     def send_response(self, ctx: RequestContext, body: Mapping[str, Any] | None) -> None:
         """Send the response with the throttle time. As in Kafka, acks=0 produce requests are throttled only by the byte rate."""
         if ctx.api_key is ApiKey.PRODUCE:
-            self._look(PRODUCE)
+            self._check_quota(PRODUCE)
         if body is not None:
-            self._look(REQUEST)
+            self._check_quota(REQUEST)
             if "throttle_time" in response_fields(ctx.api_key, ctx.version):
                 body = {**body, "throttle_time": self._throttle_ms}
         self._mute(ctx)
@@ -157,10 +157,10 @@ class RequestQuota:
 
     def send_encoded(self, ctx: RequestContext, frame: bytes) -> None:
         """Relay a controller's response, using the longer of the controller's and this broker's throttle times."""
-        self._look(REQUEST)
+        self._check_quota(REQUEST)
         _, at = codec.read_response_header(ctx.api_key, ctx.version, frame)
         if response_fields(ctx.api_key, ctx.version)[0] == "throttle_time" and len(frame) >= at + _INT32.size:
-            self._raise_to(_INT32.unpack_from(frame, at)[0], MUTATION if MUTATION in self._accounts else REQUEST)
+            self._increase_throttle(_INT32.unpack_from(frame, at)[0], MUTATION if MUTATION in self._accounts else REQUEST)
             frame = b"".join((frame[:at], _INT32.pack(self._throttle_ms), frame[at + _INT32.size :]))
         self._mute(ctx)
         self._channel.send_encoded(ctx, frame)

@@ -39,7 +39,7 @@ on.
 
 
 @dataclass(slots=True)
-class _Waiting:
+class _HeldMessage:
     """A request or response that a fault rule is holding or delaying."""
 
     request: InterceptedRequest
@@ -65,7 +65,7 @@ class RuleGate:
         self._routers: list[tuple[Router, Services]] = []
         self._states: dict[int, RuleState] = {}
         self._live: dict[ApiKey, dict[int, Rule]] = {}
-        self._waiting: dict[int, _Waiting] = {}
+        self._waiting: dict[int, _HeldMessage] = {}
         self._gaps = SequenceGaps(clock, self._arrange)
         self._is_closed = False
         self.set(states)
@@ -250,7 +250,7 @@ class RuleGate:
         if hit.id not in self._states:
             go_on()  # The fault rule was removed after it was selected.
             return
-        waiting = self._waiting[number] = _Waiting(request, hit.id, subjects, self._clock.now_ms(), go_on)
+        waiting = self._waiting[number] = _HeldMessage(request, hit.id, subjects, self._clock.now_ms(), go_on)
         if not hit.rule.hold:
             # As on a slow network, a delayed request arrives even if its client has given up.
             waiting.timer = self._clock.call_later(hit.rule.delay_ms, partial(self.release, Release(number, {})))

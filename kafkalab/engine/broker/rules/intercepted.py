@@ -175,7 +175,7 @@ class InterceptedRequest:
             elif response is not None and response.get("error_code"):
                 self.respond(response)
             else:
-                self._forget_sent(subjects)
+                self._mark_unsent(subjects)
                 self.respond(with_errors(ctx.api_key, ctx.version, response or {}, rows, error, MESSAGE))
 
         if after_work:
@@ -214,7 +214,7 @@ class InterceptedRequest:
         _, error_response = (BROKER_HANDLERS if self._on_broker else CONTROLLER_HANDLERS)[self.ctx.api_key]
         return error_response(self._decoded, error, MESSAGE, self.ctx.version)
 
-    def _forget_sent(self, subjects: Sequence[RuleSubject]) -> None:
+    def _mark_unsent(self, subjects: Sequence[RuleSubject]) -> None:
         """Make the fetch session include these partitions in its next response, because a fault rule has withheld their data from the
         current response.
         """

@@ -222,7 +222,7 @@ class BrokerConfig:
         """The value of ``log.dirs``, falling back to ``log.dir``."""
         return self.get_list("log.dirs") or self.get_list("log.dir")
 
-    def _first_of(self, topic_name: str) -> ConfigValue:
+    def _first_synonym_value(self, topic_name: str) -> ConfigValue:
         for broker_name, factor in TOPIC_SYNONYMS[topic_name]:
             value = self._values[broker_name]
             if value is not None:
@@ -232,7 +232,7 @@ class BrokerConfig:
     def topic_default(self, topic_name: str) -> ConfigValue:
         """Return this node's default for a topic config, which applies unless a topic overrides it."""
         if topic_name in TOPIC_SYNONYMS:
-            value = self._first_of(topic_name)
+            value = self._first_synonym_value(topic_name)
             # A negative log.retention.* value means unlimited retention, whatever its time unit.
             if topic_name == "retention.ms" and isinstance(value, int) and value < 0:
                 return -1
@@ -245,7 +245,7 @@ class BrokerConfig:
 _Check = Callable[[BrokerConfig], None]
 
 
-def _refuse(config: BrokerConfig, key: str, message: str) -> None:
+def _reject(config: BrokerConfig, key: str, message: str) -> None:
     raise ConfigError(key, config.text(key), message)
 
 
@@ -253,7 +253,7 @@ def _at_most(low: str, high: str) -> _Check:
     def check(config: BrokerConfig) -> None:
         if config.get_int(low) > config.get_int(high):
             key = low if config.is_overridden(low) else high
-            _refuse(config, key, f"{low} ({config.text(low)}) must be at most {high} ({config.text(high)})")
+            _reject(config, key, f"{low} ({config.text(low)}) must be at most {high} ({config.text(high)})")
 
     return check
 
@@ -261,7 +261,7 @@ def _at_most(low: str, high: str) -> _Check:
 def _check_heartbeat(config: BrokerConfig) -> None:
     interval, timeout = "broker.heartbeat.interval.ms", "broker.session.timeout.ms"
     if config.get_int(interval) * 2 > config.get_int(timeout):
-        _refuse(
+        _reject(
             config,
             interval if config.is_overridden(interval) else timeout,
             f"{interval} ({config.text(interval)}) must be less than or equal to half of {timeout} ({config.text(timeout)})",
@@ -295,20 +295,20 @@ def _check_log_times(config: BrokerConfig) -> None:
         if value < low and not (may_be_endless and value == -1):
             # Find out which config supplied the value. The same setting can have variants in milliseconds, minutes and hours.
             key = next(name for name, _ in TOPIC_SYNONYMS[topic_name] if config.get(name) is not None)
-            _refuse(config, key, f"requirement failed: {words}")
+            _reject(config, key, f"requirement failed: {words}")
 
 
 def _check_cleaner_buffer(config: BrokerConfig) -> None:
     key = "log.cleaner.dedupe.buffer.size"
     threads = config.get_int("log.cleaner.threads")
     if threads and config.get_long(key) // threads <= 1024 * 1024:
-        _refuse(config, key, f"requirement failed: {key} must be at least 1MB per cleaner thread.")
+        _reject(config, key, f"requirement failed: {key} must be at least 1MB per cleaner thread.")
 
 
 def _check_queued_bytes(config: BrokerConfig) -> None:
     key = "queued.max.request.bytes"
     if 0 < config.get_long(key) < config.get_int("socket.request.max.bytes"):
-        _refuse(config, key, f"{key} ({config.text(key)}) must be at least socket.request.max.bytes, or 0 or less for no limit")
+        _reject(config, key, f"{key} ({config.text(key)}) must be at least socket.request.max.bytes, or 0 or less for no limit")
 
 
 def connection_overrides(text: str) -> dict[str, int]:
@@ -331,7 +331,7 @@ def _check_connections_per_ip(config: BrokerConfig) -> None:
     key, overrides = "max.connections.per.ip", "max.connections.per.ip.overrides"
     connection_overrides(config.get_string(overrides))
     if config.get_int(key) == 0 and not config.get_string(overrides):
-        _refuse(config, key, f"requirement failed: {key} can be set to zero only if {overrides} property is set.")
+        _reject(config, key, f"requirement failed: {key} can be set to zero only if {overrides} property is set.")
 
 
 def _check_cordoned(config: BrokerConfig) -> None:
@@ -339,11 +339,11 @@ def _check_cordoned(config: BrokerConfig) -> None:
     cordoned = config.get_list(key)
     if "*" in cordoned:
         if len(cordoned) > 1:
-            _refuse(config, key, f"requirement failed: When {key} is set to *, it must not contain other values")
+            _reject(config, key, f"requirement failed: When {key} is set to *, it must not contain other values")
         return
     missing = [directory for directory in cordoned if directory not in config.log_dirs]
     if missing:
-        _refuse(
+        _reject(
             config,
             key,
             f"requirement failed: All entries in {key} must be present in log.dirs or log.dir. Missing entries : {', '.join(missing)}",
@@ -361,7 +361,7 @@ def _check_group_bounds(kind: str) -> _Check:
                 (value, high, f"{value} must be less than or equal to {high}"),
             ):
                 if config.get_int(smaller) > config.get_int(larger):
-                    _refuse(config, next((candidate for candidate in (value, low, high) if config.is_overridden(candidate)), value), words)
+                    _reject(config, next((candidate for candidate in (value, low, high) if config.is_overridden(candidate)), value), words)
 
     return check
 

@@ -49,16 +49,16 @@ class MetricsSubscription:
         return all(is_match(client[name]) for name, is_match in self.matches.items())
 
 
-def _m(name: str, kind: ConfigType, default: str, valid: ListOf | None, doc: str) -> ConfigDefinition:
+def _define(name: str, kind: ConfigType, default: str, valid: ListOf | None, doc: str) -> ConfigDefinition:
     return ConfigDefinition(name, kind, default, valid, doc, UpdateMode.CLUSTER_WIDE)
 
 
 CLIENT_METRICS_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
     index_by_name(
         (
-            _m("metrics", ConfigType.LIST, "", ListOf(), "Name prefixes of the metrics that clients push; * matches all metrics."),
-            _m("interval.ms", ConfigType.INT, str(INTERVAL_MS_DEFAULT), None, "How often clients push their metrics."),
-            _m(
+            _define("metrics", ConfigType.LIST, "", ListOf(), "Name prefixes of the metrics that clients push; * matches all metrics."),
+            _define("interval.ms", ConfigType.INT, str(INTERVAL_MS_DEFAULT), None, "How often clients push their metrics."),
+            _define(
                 "match",
                 ConfigType.LIST,
                 "",

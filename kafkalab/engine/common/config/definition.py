@@ -307,13 +307,13 @@ class ConfigDefinition(ByFields):
         if complaint is not None:
             if complaint.startswith(_LIST_ERROR_PREFIX):
                 raise ConfigError(self.name, text, complaint.replace("{name}", self.name, 1), self.allowed)
-            shown = self._shown_when_refused(value)
+            shown = self._format_invalid_value(value)
             if isinstance(self.valid, ThrottledReplicas):
                 complaint = f"{self.name} {complaint}"
             raise ConfigError(self.name, text, f"Invalid value {shown} for configuration {self.name}: {complaint}", self.allowed)
         return value
 
-    def _shown_when_refused(self, value: ConfigValue) -> str:
+    def _format_invalid_value(self, value: ConfigValue) -> str:
         if not isinstance(value, tuple):
             return to_text(value) or ""
         if isinstance(self.valid, ListOf) and self.valid.words:
@@ -363,11 +363,11 @@ def to_text(value: ConfigValue) -> str | None:
     if isinstance(value, tuple):
         return ",".join(value)
     if isinstance(value, float):
-        return _double_text(value)
+        return _format_double(value)
     return str(value)
 
 
-def _double_text(value: float) -> str:
+def _format_double(value: float) -> str:
     # Match the output of Java's Double.toString: 1.0E10, 1.7976931348623157E308, NaN, Infinity.
     if value != value:
         return "NaN"

@@ -68,24 +68,24 @@ def validate_dynamic_configs(configs: Mapping[str, str], config: BrokerConfig, *
     :raises ApiError: INVALID_REQUEST with Kafka's error message.
     """
     try:
-        _refuse_any(_non_dynamic(configs), "Cannot update these configs dynamically")
-        _refuse_any(
+        _reject_any(_non_dynamic(configs), "Cannot update these configs dynamically")
+        _reject_any(
             _unprefixed_security(configs), "These security configs can be dynamically updated only per-listener using the listener prefix"
         )
         if not config.uses_zookeeper:
             current = config.dynamic if per_broker else config.dynamic_default
             check_kraft_bounds({name: text for name, text in configs.items() if current.get(name) != text})
         for name, text in configs.items():
-            definition = _typed(name)
+            definition = _dynamic_definition(name)
             if definition is not None:
                 definition.parse(text)
         if not per_broker:
-            _refuse_any(_per_broker(configs), "Cannot update these configs at default cluster level, broker id must be specified")
+            _reject_any(_per_broker(configs), "Cannot update these configs at default cluster level, broker id must be specified")
         if per_broker:
             candidate = config.with_dynamic(config.dynamic_default, configs)
         else:
             candidate = config.with_dynamic(configs, config.dynamic)
-        complaint = _reconfiguration_complaint(config, candidate)
+        complaint = _reconfiguration_error(config, candidate)
         for check in config.change_checks:
             check(candidate)
     except ConfigError as error:
@@ -103,7 +103,7 @@ def _base_name(name: str) -> str:
     return name if listener is None else listener.group(1)
 
 
-def _typed(name: str) -> ConfigDefinition | None:
+def _dynamic_definition(name: str) -> ConfigDefinition | None:
     """Return the definition used to type-check a dynamic config. Return None for non-dynamic configs, which Kafka does not type-check."""
     base = _base_name(name)
     if not is_dynamic(base):
@@ -112,7 +112,7 @@ def _typed(name: str) -> ConfigDefinition | None:
 
 
 def _parses(name: str, text: str) -> bool:
-    definition = _typed(name)
+    definition = _dynamic_definition(name)
     if definition is not None:
         try:
             definition.parse(text)
@@ -140,23 +140,23 @@ def _per_broker(configs: Iterable[str]) -> list[str]:
     return found
 
 
-def _refuse_any(names: Iterable[str], message: str) -> None:
+def _reject_any(names: Iterable[str], message: str) -> None:
     refused = sorted(names)
     if refused:
         raise ConfigError(refused[0], None, f"{message}: [{', '.join(refused)}]")
 
 
-def _reconfiguration_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
+def _reconfiguration_error(old: BrokerConfig, new: BrokerConfig) -> str | None:
     return (
-        _pool_complaint(old, new)
-        or _cleaner_complaint(old, new)
-        or _retention_complaint(new)
-        or _connections_complaint(old, new)
-        or _fixed_complaint(old, new)
+        _thread_pool_error(old, new)
+        or _cleaner_error(old, new)
+        or _retention_error(new)
+        or _connections_error(old, new)
+        or _static_config_error(old, new)
     )
 
 
-def _pool_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
+def _thread_pool_error(old: BrokerConfig, new: BrokerConfig) -> str | None:
     for name in _THREAD_POOLS:
         before, after = old.get_int(name), new.get_int(name)
         # Skip the check if the current size is -1, which in Kafka 3.9 means that the thread pool size is derived automatically.
@@ -170,7 +170,7 @@ def _pool_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
     return None
 
 
-def _cleaner_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
+def _cleaner_error(old: BrokerConfig, new: BrokerConfig) -> str | None:
     before, after = old.get_int("log.cleaner.threads"), new.get_int("log.cleaner.threads")
     if before == after:
         return None
@@ -183,7 +183,7 @@ def _cleaner_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
     return None
 
 
-def _retention_complaint(new: BrokerConfig) -> str | None:
+def _retention_error(new: BrokerConfig) -> str | None:
     for local_name, whole_name, topic_name in (
         ("log.local.retention.ms", "log.retention.ms", "retention.ms"),
         ("log.local.retention.bytes", "log.retention.bytes", "retention.bytes"),
@@ -201,7 +201,7 @@ def _retention_complaint(new: BrokerConfig) -> str | None:
     return None
 
 
-def _connections_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
+def _connections_error(old: BrokerConfig, new: BrokerConfig) -> str | None:
     for name in ("max.connections", "max.connection.creation.rate"):
         value = new.get_int(name)
         if value != old.get_int(name) and value <= 0:
@@ -209,7 +209,7 @@ def _connections_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
     return None
 
 
-def _fixed_complaint(old: BrokerConfig, new: BrokerConfig) -> str | None:
+def _static_config_error(old: BrokerConfig, new: BrokerConfig) -> str | None:
     for name in _FIXED_WHILE_RUNNING:
         if old.get(name) != new.get(name):
             return f"{name} cannot be changed while a KafkaLab node is running, because ports are bound at startup"

@@ -56,7 +56,7 @@ class _OffsetReset:
         )
 
 
-def _g(
+def _define(
     name: str, default: str | None = None, valid: Validator | None = None, doc: str = "", kind: ConfigType = ConfigType.INT
 ) -> ConfigDefinition:
     broker_name = f"group.{name}"
@@ -71,63 +71,63 @@ def _g(
 GROUP_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(
     index_by_name(
         (
-            _g("consumer.session.timeout.ms", valid=Range(1)),
-            _g("consumer.heartbeat.interval.ms", valid=Range(1)),
-            _g("consumer.assignment.interval.ms", valid=Range(0)),
-            _g("consumer.assignor.offload.enable"),
-            _g("share.session.timeout.ms", valid=Range(1)),
-            _g("share.heartbeat.interval.ms", valid=Range(1)),
-            _g("share.record.lock.duration.ms", valid=Range(1000)),
-            _g("share.delivery.count.limit", valid=Range(2)),
-            _g("share.partition.max.record.locks", valid=Range(100)),
-            _g(
+            _define("consumer.session.timeout.ms", valid=Range(1)),
+            _define("consumer.heartbeat.interval.ms", valid=Range(1)),
+            _define("consumer.assignment.interval.ms", valid=Range(0)),
+            _define("consumer.assignor.offload.enable"),
+            _define("share.session.timeout.ms", valid=Range(1)),
+            _define("share.heartbeat.interval.ms", valid=Range(1)),
+            _define("share.record.lock.duration.ms", valid=Range(1000)),
+            _define("share.delivery.count.limit", valid=Range(2)),
+            _define("share.partition.max.record.locks", valid=Range(100)),
+            _define(
                 "share.auto.offset.reset",
                 "latest",
                 _OffsetReset("share.auto.offset.reset"),
                 "Where a share group starts to read a partition: at the earliest offset, the latest offset, or a duration before now.",
                 ConfigType.STRING,
             ),
-            _g(
+            _define(
                 "share.isolation.level",
                 "read_uncommitted",
                 OneOf(("read_committed", "read_uncommitted")),
                 "Whether a share group receives records of open and aborted transactions.",
                 ConfigType.STRING,
             ),
-            _g(
+            _define(
                 "share.renew.acknowledge.enable",
                 "true",
                 None,
                 "Whether members of a share group may renew their lock on a record.",
                 ConfigType.BOOLEAN,
             ),
-            _g("share.assignment.interval.ms", valid=Range(0)),
-            _g("share.assignor.offload.enable"),
-            _g(
+            _define("share.assignment.interval.ms", valid=Range(0)),
+            _define("share.assignor.offload.enable"),
+            _define(
                 DEAD_LETTER_TOPIC,
                 "",
                 None,
                 "The dead-letter topic for records that a share group cannot process. Leave empty to disable.",
                 ConfigType.STRING,
             ),
-            _g(
+            _define(
                 "errors.deadletterqueue.copy.record.enable",
                 "false",
                 None,
                 "Whether dead-letter records include the original key and value, in addition to headers that identify the original record.",
                 ConfigType.BOOLEAN,
             ),
-            _g("streams.session.timeout.ms", valid=Range(1)),
-            _g("streams.heartbeat.interval.ms", valid=Range(1)),
-            _g("streams.num.standby.replicas", valid=Range(0)),
-            _g("streams.initial.rebalance.delay.ms", valid=Range(0)),
-            _g("streams.assignment.interval.ms", valid=Range(0)),
-            _g("streams.assignor.offload.enable"),
-            _g("streams.assignor.name", TASK_ASSIGNOR, None, "The task assignor of a streams group.", ConfigType.STRING),
-            _g("streams.rack.aware.assignment.tags", valid=ListOf()),
-            _g("streams.task.offset.interval.ms", valid=Range(1)),
-            _g("streams.num.warmup.replicas", valid=Range(0)),
-            _g("streams.acceptable.recovery.lag", valid=Range(0)),
+            _define("streams.session.timeout.ms", valid=Range(1)),
+            _define("streams.heartbeat.interval.ms", valid=Range(1)),
+            _define("streams.num.standby.replicas", valid=Range(0)),
+            _define("streams.initial.rebalance.delay.ms", valid=Range(0)),
+            _define("streams.assignment.interval.ms", valid=Range(0)),
+            _define("streams.assignor.offload.enable"),
+            _define("streams.assignor.name", TASK_ASSIGNOR, None, "The task assignor of a streams group.", ConfigType.STRING),
+            _define("streams.rack.aware.assignment.tags", valid=ListOf()),
+            _define("streams.task.offset.interval.ms", valid=Range(1)),
+            _define("streams.num.warmup.replicas", valid=Range(0)),
+            _define("streams.acceptable.recovery.lag", valid=Range(0)),
         )
     )
 )

@@ -92,7 +92,7 @@ def _from_environment(parameters: _Parameters, path: str, key: str) -> str:
 
 
 def _from_file(parameters: _Parameters, path: str, key: str) -> str:
-    file = _allowed(parameters, path)
+    file = _checked_path(parameters, path)
     if not os.path.exists(file):
         raise _UnresolvedVariable(f"there is no file {os.path.abspath(file)}")
     try:
@@ -106,7 +106,7 @@ def _from_file(parameters: _Parameters, path: str, key: str) -> str:
 
 
 def _from_directory(parameters: _Parameters, path: str, key: str) -> str:
-    folder = _allowed(parameters, path)
+    folder = _checked_path(parameters, path)
     if Path(key).name != key or not os.path.isfile(folder / key):
         raise _UnresolvedVariable(f"there is no file {key} in {os.path.abspath(folder)}")
     with (
@@ -119,7 +119,7 @@ def _from_directory(parameters: _Parameters, path: str, key: str) -> str:
     raise _UnresolvedVariable(f"{folder / key} cannot be read as UTF-8 text of at most {LINE_LENGTH_MAX} characters")
 
 
-def _allowed(parameters: _Parameters, path: str) -> Path:
+def _checked_path(parameters: _Parameters, path: str) -> Path:
     """Return a path after checking it against the config provider's ``allowed.paths``.
 
     Symbolic links are not resolved, because Kubernetes uses them to mount secrets. Kafka behaves the same way.

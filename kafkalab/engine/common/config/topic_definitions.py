@@ -32,14 +32,14 @@ _LONG_MAX: Final = "9223372036854775807"
 _CODECS: Final = ("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")
 
 
-def _t(
+def _define(
     name: str, kind: ConfigType, default: str | None, valid: Validator | None = None, *, is_internal: bool = False, doc: str
 ) -> ConfigDefinition:
     return ConfigDefinition(name, kind, default, valid, doc, UpdateMode.CLUSTER_WIDE, is_internal=is_internal)
 
 
 TOPIC_DEFINITIONS: Final = (
-    _t(
+    _define(
         "cleanup.policy",
         _LIST,
         "delete",
@@ -49,148 +49,150 @@ TOPIC_DEFINITIONS: Final = (
             "for each key. You can specify both. An empty list keeps all records."
         ),
     ),
-    _t(
+    _define(
         "compression.type",
         _STRING,
         "producer",
         OneOf(_CODECS),
         doc=translatable("The compression codec for stored batches. 'producer' keeps the codec used by the producer."),
     ),
-    _t(
+    _define(
         "compression.gzip.level",
         _INT,
         "-1",
         RangeOr(1, 9, -1),
         doc=translatable("The compression level to use when compression.type is gzip; -1 is gzip's default."),
     ),
-    _t("compression.lz4.level", _INT, "9", Range(1, 17), doc=translatable("The compression level when compression.type is lz4.")),
-    _t("compression.zstd.level", _INT, "3", Range(-131072, 22), doc=translatable("The compression level when compression.type is zstd.")),
-    _t(
+    _define("compression.lz4.level", _INT, "9", Range(1, 17), doc=translatable("The compression level when compression.type is lz4.")),
+    _define(
+        "compression.zstd.level", _INT, "3", Range(-131072, 22), doc=translatable("The compression level when compression.type is zstd.")
+    ),
+    _define(
         "delete.retention.ms",
         _LONG,
         "86400000",
         Range(0),
         doc=translatable("How long tombstones of a compacted topic are kept, so that a consumer reading from the start sees the deletion."),
     ),
-    _t(
+    _define(
         "errors.deadletterqueue.group.enable",
         _BOOLEAN,
         "false",
         doc=translatable("Whether share groups can use this topic as a dead-letter queue."),
     ),
-    _t(
+    _define(
         "file.delete.delay.ms",
         _LONG,
         "60000",
         Range(0),
         doc=translatable("How long a deleted segment's files stay on disk before they are removed."),
     ),
-    _t(
+    _define(
         "flush.messages",
         _LONG,
         _LONG_MAX,
         Range(1),
         doc=translatable("Flush the log to disk after this many records. By default durability comes from replication."),
     ),
-    _t(
+    _define(
         "flush.ms",
         _LONG,
         _LONG_MAX,
         Range(0),
         doc=translatable("The maximum time between flushes of the log to disk. By default, flushing is left to the operating system."),
     ),
-    _t(
+    _define(
         "follower.replication.throttled.replicas",
         _LIST,
         "",
         ThrottledReplicas(),
         doc=translatable("Followers whose replication is throttled: a list of partition:broker, or * for all replicas."),
     ),
-    _t(
+    _define(
         "index.interval.bytes",
         _INT,
         "4096",
         Range(0),
         doc=translatable("The number of log bytes between offset index entries. Smaller values make lookups faster but the index larger."),
     ),
-    _t(
+    _define(
         "leader.replication.throttled.replicas",
         _LIST,
         "",
         ThrottledReplicas(),
         doc=translatable("Leaders whose replication to followers is throttled: a list of partition:broker, or * for all replicas."),
     ),
-    _t(
+    _define(
         "local.retention.bytes",
         _LONG,
         "-2",
         Range(-2),
         doc=translatable("The maximum size of the local log when tiered storage is enabled. A value of -2 uses retention.bytes."),
     ),
-    _t(
+    _define(
         "local.retention.ms",
         _LONG,
         "-2",
         Range(-2),
         doc=translatable("How long local segments are kept when tiered storage is enabled. A value of -2 uses retention.ms."),
     ),
-    _t(
+    _define(
         "max.compaction.lag.ms",
         _LONG,
         _LONG_MAX,
         Range(1),
         doc=translatable("The maximum time that a record in a compacted topic can remain uncompacted."),
     ),
-    _t(
+    _define(
         "max.decompressed.message.bytes",
         _INT,
         "2147483639",
         Range(1, 2_147_483_639),
         doc=translatable("The largest single record that a compressed batch may contain, in bytes."),
     ),
-    _t(
+    _define(
         "max.message.bytes",
         _INT,
         "1048588",
         Range(0),
         doc=translatable("The largest record batch that is accepted, in bytes, after compression."),
     ),
-    _t(
+    _define(
         "message.timestamp.after.max.ms",
         _LONG,
         "3600000",
         Range(0),
         doc=translatable("How far a record's timestamp may be ahead of the broker's clock; records beyond that are rejected."),
     ),
-    _t(
+    _define(
         "message.timestamp.before.max.ms",
         _LONG,
         _LONG_MAX,
         Range(0),
         doc=translatable("How far a record's timestamp may be behind the broker's clock; older records are rejected."),
     ),
-    _t(
+    _define(
         "message.timestamp.type",
         _STRING,
         "CreateTime",
         OneOf(("CreateTime", "LogAppendTime")),
         doc=translatable("Whether record timestamps are set by the producer (CreateTime) or by the leader on append (LogAppendTime)."),
     ),
-    _t(
+    _define(
         "min.cleanable.dirty.ratio",
         _DOUBLE,
         "0.5",
         Range(0, 1),
         doc=translatable("The minimum ratio of uncompacted bytes to total bytes at which a log can be compacted."),
     ),
-    _t(
+    _define(
         "min.compaction.lag.ms",
         _LONG,
         "0",
         Range(0),
         doc=translatable("The minimum time that a record in a compacted topic remains uncompacted."),
     ),
-    _t(
+    _define(
         "min.insync.replicas",
         _INT,
         "1",
@@ -200,29 +202,31 @@ TOPIC_DEFINITIONS: Final = (
             "with NOT_ENOUGH_REPLICAS and consumers cannot read new records."
         ),
     ),
-    _t("preallocate", _BOOLEAN, "false", doc=translatable("Allocate a segment's full size on disk when it is created.")),
-    _t(
+    _define("preallocate", _BOOLEAN, "false", doc=translatable("Allocate a segment's full size on disk when it is created.")),
+    _define(
         "remote.copy.lag.bytes",
         _LONG,
         "-1",
         Range(-1),
         doc=translatable("A segment is copied to remote storage once this many bytes of newer data have been written to the log."),
     ),
-    _t("remote.copy.lag.ms", _LONG, "0", Range(-1), doc=translatable("The age at which a segment is copied to remote storage.")),
-    _t(
+    _define("remote.copy.lag.ms", _LONG, "0", Range(-1), doc=translatable("The age at which a segment is copied to remote storage.")),
+    _define(
         "remote.log.copy.disable",
         _BOOLEAN,
         "false",
         doc=translatable("Whether to stop copying new segments to remote storage."),
     ),
-    _t(
+    _define(
         "remote.log.delete.on.disable",
         _BOOLEAN,
         "false",
         doc=translatable("Whether the topic's remote segments are deleted when tiered storage is disabled for the topic."),
     ),
-    _t("remote.storage.enable", _BOOLEAN, "false", doc=translatable("Keep old segments of the topic in a remote store (tiered storage).")),
-    _t(
+    _define(
+        "remote.storage.enable", _BOOLEAN, "false", doc=translatable("Keep old segments of the topic in a remote store (tiered storage).")
+    ),
+    _define(
         "retention.bytes",
         _LONG,
         "-1",
@@ -230,8 +234,10 @@ TOPIC_DEFINITIONS: Final = (
             "The size above which a partition's oldest segments are deleted; -1 sets no limit. The limit applies to each partition."
         ),
     ),
-    _t("retention.ms", _LONG, "604800000", Range(-1), doc=translatable("The age after which segments are deleted; -1 keeps them forever.")),
-    _t(
+    _define(
+        "retention.ms", _LONG, "604800000", Range(-1), doc=translatable("The age after which segments are deleted; -1 keeps them forever.")
+    ),
+    _define(
         "segment.bytes",
         _INT,
         "1073741824",
@@ -240,34 +246,34 @@ TOPIC_DEFINITIONS: Final = (
             "The segment size at which a new segment is rolled. Deletion and compaction work on whole segments, never on the active one."
         ),
     ),
-    _t(
+    _define(
         "segment.index.bytes",
         _INT,
         "10485760",
         Range(4),
         doc=translatable("The maximum size of a segment's offset index. A new segment is rolled when the index is full."),
     ),
-    _t(
+    _define(
         "segment.jitter.ms",
         _LONG,
         "0",
         Range(0),
         doc=translatable("The maximum random jitter subtracted from segment.ms, so that segments do not all roll at the same time."),
     ),
-    _t(
+    _define(
         "segment.ms",
         _LONG,
         "604800000",
         Range(1),
         doc=translatable("The time after which a new segment is rolled, even if the active segment is not full."),
     ),
-    _t(
+    _define(
         "unclean.leader.election.enable",
         _BOOLEAN,
         "false",
         doc=translatable("Whether a replica outside the ISR can be elected leader as a last resort, even though records may be lost."),
     ),
-    _t(
+    _define(
         "internal.segment.bytes",
         _INT,
         None,
@@ -281,9 +287,9 @@ TOPIC_CONFIGS: Final[Mapping[str, ConfigDefinition]] = MappingProxyType(index_by
 
 RETIRED_TOPIC_CONFIGS: Final = index_by_name(
     (
-        _t("message.downconversion.enable", _BOOLEAN, "true", doc="Whether consumers can fetch in message formats 0 and 1."),
-        _t("message.format.version", _STRING, "3.0-IV1", KafkaVersion(), doc="No effect: records are written in message format 2."),
-        _t(
+        _define("message.downconversion.enable", _BOOLEAN, "true", doc="Whether consumers can fetch in message formats 0 and 1."),
+        _define("message.format.version", _STRING, "3.0-IV1", KafkaVersion(), doc="No effect: records are written in message format 2."),
+        _define(
             "message.timestamp.difference.max.ms",
             _LONG,
             _LONG_MAX,
@@ -314,13 +320,13 @@ class Synonym(NamedTuple):
     factor: int = 1
 
 
-def _same(*names: str) -> dict[str, tuple[Synonym, ...]]:
+def _same_name_synonyms(*names: str) -> dict[str, tuple[Synonym, ...]]:
     return {name: (Synonym(name),) for name in names}
 
 
 TOPIC_SYNONYMS: Final[Mapping[str, tuple[Synonym, ...]]] = MappingProxyType(
     {
-        **_same(
+        **_same_name_synonyms(
             "compression.type",
             "compression.gzip.level",
             "compression.lz4.level",

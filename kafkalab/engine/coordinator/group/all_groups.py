@@ -35,23 +35,23 @@ class AllGroups:
         for home in others:
             # This lookup searches every epoch-based group type, including the caller's. That is safe, because a group manager only calls it
             # for group ids that it does not own.
-            home.is_other_type = lambda group_id: self._with_epochs(group_id) is not None
+            home.is_other_type = lambda group_id: self._find_epoch_group(group_id) is not None
 
     def __iter__(self) -> Iterator[Group]:
         return chain(self._classic.by_id.values(), *(home.by_id.values() for home in self.with_epochs))
 
     def get(self, group_id: str) -> Group | None:
         """Return the group, or None if it does not exist."""
-        return self._classic.by_id.get(group_id) or self._with_epochs(group_id)
+        return self._classic.by_id.get(group_id) or self._find_epoch_group(group_id)
 
-    def _with_epochs(self, group_id: str) -> GroupWithEpochs | None:
+    def _find_epoch_group(self, group_id: str) -> GroupWithEpochs | None:
         for home in self.with_epochs:
             group: GroupWithEpochs | None = home.by_id.get(group_id)
             if group is not None:
                 return group
         return None
 
-    def _home_of(self, group: GroupWithEpochs) -> EpochGroups[Any, Any]:
+    def _manager_of(self, group: GroupWithEpochs) -> EpochGroups[Any, Any]:
         return next(home for home in self.with_epochs if isinstance(group, home.kind))
 
     def ensure_exists(self, group_id: str) -> None:
@@ -66,7 +66,7 @@ class AllGroups:
     def take_out(self, group: Group) -> list[CoordinatorRecord]:
         """Remove an empty group from memory, and return the tombstones that delete it from the log."""
         if not isinstance(group, ClassicGroup):
-            del self._home_of(group).by_id[group.group_id]
+            del self._manager_of(group).by_id[group.group_id]
             return [(key, None) for key in group.tombstone_keys()]
         self._classic.take_out(group.group_id)
         return [(GroupMetadataKey(group.group_id), None)]
@@ -74,14 +74,14 @@ class AllGroups:
     def put_back(self, group: Group) -> None:
         """Restore a group removed by :meth:`take_out`. Called if its tombstones could not be written."""
         if not isinstance(group, ClassicGroup):
-            self._home_of(group).by_id.setdefault(group.group_id, group)
+            self._manager_of(group).by_id.setdefault(group.group_id, group)
         else:
             self._classic.put_back(group)
 
     def report_deletion(self, group: Group, cause: str) -> None:
         """Report a group's deletion once its tombstones are committed."""
         if not isinstance(group, ClassicGroup):
-            self._home_of(group).telemetry.deleted(group, cause)
+            self._manager_of(group).telemetry.deleted(group, cause)
         else:
             self._classic.telemetry.group_deleted(group, cause)
 
@@ -100,7 +100,7 @@ class AllGroups:
             classic.validate_offset_commit(commit.member_id, commit.group_instance_id, commit.generation)
             self._classic.keep_session(classic, commit.member_id)
             return
-        group = self._with_epochs(commit.group_id)
+        group = self._find_epoch_group(commit.group_id)
         if group is not None:
             group.validate_offset_commit(commit)
         elif commit.generation >= 0:
@@ -112,6 +112,6 @@ class AllGroups:
 
         :raises ApiError: if the epoch is not current.
         """
-        group = self._with_epochs(group_id)
+        group = self._find_epoch_group(group_id)
         if group is not None:
             group.validate_offset_fetch(member_id, epoch)

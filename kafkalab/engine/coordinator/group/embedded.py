@@ -30,7 +30,7 @@ class _Malformed(Exception):
     """Raised when the bytes are not in the consumer protocol format."""
 
 
-def _string(data: bytes, pos: int) -> tuple[str, int]:
+def _read_string(data: bytes, pos: int) -> tuple[str, int]:
     (length,) = _I16.unpack_from(data, pos)
     pos += 2
     if not 0 <= length <= len(data) - pos:
@@ -52,7 +52,7 @@ def subscribed_topics(data: bytes) -> frozenset[str] | None:
     try:
         count, pos = _count(data, 2, 2)
         for _ in range(count):
-            topic, pos = _string(data, pos)
+            topic, pos = _read_string(data, pos)
             topics.add(topic)
     except (_Malformed, struct.error, UnicodeDecodeError):
         return None
@@ -64,7 +64,7 @@ def worker_url(data: bytes) -> str:
     different format.
     """
     try:
-        url, _ = _string(data, 2)
+        url, _ = _read_string(data, 2)
     except (_Malformed, struct.error, UnicodeDecodeError):
         return ""
     return url if len(url) <= URL_LENGTH_MAX else ""
@@ -76,7 +76,7 @@ def assigned_partitions(data: bytes) -> tuple[tuple[str, int], ...]:
     try:
         count, pos = _count(data, 2, 6)
         for _ in range(count):
-            topic, pos = _string(data, pos)
+            topic, pos = _read_string(data, pos)
             partitions, pos = _count(data, pos, 4)
             pairs += [(topic, partition) for partition in struct.unpack_from(f">{partitions}i", data, pos)]
             pos += 4 * partitions
@@ -103,9 +103,9 @@ def decode_subscription(data: bytes) -> Subscription | None:
         count, pos = _count(data, 2, 2)
         topics = set()
         for _ in range(count):
-            topic, pos = _string(data, pos)
+            topic, pos = _read_string(data, pos)
             topics.add(topic)
-        pos = _after_user_data(data, pos)
+        pos = _skip_user_data(data, pos)
         owned: dict[str, Sequence[int]] = {}
         if version >= OWNED_PARTITIONS_FROM:
             owned, pos = _partitions_by_topic(data, pos)
@@ -114,7 +114,7 @@ def decode_subscription(data: bytes) -> Subscription | None:
             # Skip the generation.
             pos += 4
             if _I16.unpack_from(data, pos) != (-1,):
-                rack_id, pos = _string(data, pos)
+                rack_id, pos = _read_string(data, pos)
     except (_Malformed, struct.error, UnicodeDecodeError):
         return None
     return Subscription(version=version, topics=frozenset(topics), owned=owned, rack_id=rack_id)
@@ -156,13 +156,13 @@ def user_data_of(data: bytes, *, is_assignment: bool) -> bytes:
         else:
             count, pos = _count(data, 2, 2)
             for _ in range(count):
-                pos = _string(data, pos)[1]
-        return data[pos + 4 : _after_user_data(data, pos)]
+                pos = _read_string(data, pos)[1]
+        return data[pos + 4 : _skip_user_data(data, pos)]
     except (_Malformed, struct.error, UnicodeDecodeError):
         return b""
 
 
-def _after_user_data(data: bytes, pos: int) -> int:
+def _skip_user_data(data: bytes, pos: int) -> int:
     (length,) = _I32.unpack_from(data, pos)
     if length > len(data) - pos - 4:
         raise _Malformed
@@ -173,7 +173,7 @@ def _partitions_by_topic(data: bytes, pos: int) -> tuple[dict[str, Sequence[int]
     partitions: dict[str, Sequence[int]] = {}
     count, pos = _count(data, pos, 6)
     for _ in range(count):
-        topic, pos = _string(data, pos)
+        topic, pos = _read_string(data, pos)
         size, pos = _count(data, pos, 4)
         partitions[topic] = struct.unpack_from(f">{size}i", data, pos)
         pos += 4 * size

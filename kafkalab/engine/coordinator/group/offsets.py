@@ -53,7 +53,7 @@ class GroupOffsets:
         self._clock = clock
         self._resets = Resets()
         self._held = context.writes.held
-        self._held.on_held = self._record_held
+        self._held.on_held = self._on_record_held
 
     def replay(self, key: OffsetCommitKey, value: OffsetCommitValue | None) -> None:
         """Apply a committed record."""
@@ -65,7 +65,7 @@ class GroupOffsets:
             self._committed.put(key.group, tp, value)
         self._telemetry.touch_offset(key.group, tp)
 
-    def _record_held(self, key: RecordKey) -> None:
+    def _on_record_held(self, key: RecordKey) -> None:
         # Create the group, as a non-transactional commit would. Otherwise clients could not delete the pending offset, because offset
         # deletion requires an existing group.
         if isinstance(key, OffsetCommitKey):
@@ -99,7 +99,7 @@ class GroupOffsets:
                 topic_id=partition.topic_id,
             )
             records.append((OffsetCommitKey(commit.group_id, tp.topic, tp.partition), value))
-        moves = self._moves_from_outside(commit)
+        moves = self._external_resets(commit)
 
         def done(error: Errors) -> None:
             if error:
@@ -113,7 +113,7 @@ class GroupOffsets:
 
         return Result(records, done, commit.producer)
 
-    def _moves_from_outside(self, commit: OffsetCommit) -> list[OffsetMove]:
+    def _external_resets(self, commit: OffsetCommit) -> list[OffsetMove]:
         if commit.generation >= 0 or commit.is_transactional:
             return []
         group = self._groups.get(commit.group_id)

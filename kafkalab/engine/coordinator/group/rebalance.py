@@ -58,7 +58,7 @@ def member_name(member: ClassicMember) -> str:
     return member.instance_id or member.member_id
 
 
-def _with_note(cause: str, note: str | None) -> str:
+def _with_reason(cause: str, note: str | None) -> str:
     """Append the client-supplied reason to the description of a rebalance's cause."""
     return translatable("{cause} ({note})").format(cause=cause, note=note) if note else cause
 
@@ -523,7 +523,7 @@ class ClassicGroups:
                 )
             if not error and group.state is GroupState.STABLE:
                 for member in list(group.members.values()):
-                    self._answer_sync(group, member, sync_response(group, member))
+                    self._respond_to_sync(group, member, sync_response(group, member))
             return None
 
         return Result([generation_record(group, {member_id: given.get(member_id, b"") for member_id in group.members})], answer)
@@ -531,9 +531,9 @@ class ClassicGroups:
     def _drop_assignments(self, group: ClassicGroup, error: Errors) -> None:
         for member in list(group.members.values()):
             member.assignment = b""
-            self._answer_sync(group, member, {"error_code": error})
+            self._respond_to_sync(group, member, {"error_code": error})
 
-    def _answer_sync(self, group: ClassicGroup, member: ClassicMember, body: SyncGroupResponse.Body) -> None:
+    def _respond_to_sync(self, group: ClassicGroup, member: ClassicMember, body: SyncGroupResponse.Body) -> None:
         if member.answer_sync(body):
             # The member's session may have expired while it was waiting for the response.
             self._await_heartbeat(group, member, member.session_timeout_ms)
@@ -603,8 +603,8 @@ class ClassicGroups:
                     error = refusal.error
             if known_id is not None and not error:
                 member = group.members[known_id]
-                left.append(_with_note(translatable("member {member} left").format(member=member_name(member)), reason))
-                self._remove_member(group, member, _with_note(translatable("the member left the group"), reason))
+                left.append(_with_reason(translatable("member {member} left").format(member=member_name(member)), reason))
+                self._remove_member(group, member, _with_reason(translatable("the member left the group"), reason))
             elif known_id is None and member_id == UNKNOWN_MEMBER_ID:
                 error = Errors.UNKNOWN_MEMBER_ID
             results.append({"member_id": member_id, "group_instance_id": instance_id, "error_code": error})

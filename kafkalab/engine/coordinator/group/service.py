@@ -150,7 +150,7 @@ class GroupCoordinator:
             raise ApiError(Errors.INVALID_GROUP_ID)
         return self.partition_for(group_id)
 
-    def _partition_of_members(self, group_id: str) -> int:
+    def _partition_for_non_empty_id(self, group_id: str) -> int:
         """Like ``_partition_or_raise``, for requests that need a non-empty group id."""
         if not group_id.strip():
             raise ApiError(Errors.INVALID_GROUP_ID)
@@ -172,21 +172,21 @@ class GroupCoordinator:
         # Validate the timeout first, because every broker rejects an invalid timeout, whether or not it is the group's coordinator.
         if request.group_id.strip() and not low <= request.session_timeout <= high:
             raise ApiError(Errors.INVALID_SESSION_TIMEOUT)
-        self.runtime.run(self._partition_of_members(request.group_id), lambda shard: shard.join(caller, request, respond))
+        self.runtime.run(self._partition_for_non_empty_id(request.group_id), lambda shard: shard.join(caller, request, respond))
 
     def sync_group(self, request: SyncGroupRequest, respond: Respond[SyncGroupResponse.Body]) -> None:
         """Handle a SyncGroup request.
 
         :raises ApiError: when the member does not belong to this generation.
         """
-        self.runtime.run(self._partition_of_members(request.group_id), lambda shard: shard.sync(request, respond))
+        self.runtime.run(self._partition_for_non_empty_id(request.group_id), lambda shard: shard.sync(request, respond))
 
     def heartbeat(self, request: HeartbeatRequest, respond: Respond[HeartbeatResponse.Body]) -> None:
         """Handle a Heartbeat request.
 
         :raises ApiError: when the member does not belong to this generation.
         """
-        partition = self._partition_of_members(request.group_id)
+        partition = self._partition_for_non_empty_id(request.group_id)
         shard = self.runtime.shards.get(partition)
         if shard is not None and not shard.context.is_active:
             # The group's members have not been loaded yet, so accept the heartbeat without validating it.
@@ -201,7 +201,7 @@ class GroupCoordinator:
 
         :raises ApiError: if this broker is not the group's coordinator.
         """
-        self.runtime.run(self._partition_of_members(group_id), lambda shard: shard.leave(group_id, members, respond))
+        self.runtime.run(self._partition_for_non_empty_id(group_id), lambda shard: shard.leave(group_id, members, respond))
 
     def consumer_group_heartbeat(
         self, caller: Caller, request: ConsumerGroupHeartbeatRequest, respond: Respond[ConsumerGroupHeartbeatResponse.Body]
@@ -250,7 +250,7 @@ class GroupCoordinator:
         :raises ApiError: if the group id is invalid, or this broker is not the group's coordinator.
         """
         shard_of = self.runtime.readable_shard if only_reads else self.runtime.active_shard
-        return shard_of(self._partition_of_members(group_id)).shares
+        return shard_of(self._partition_for_non_empty_id(group_id)).shares
 
     # --- offsets -------------------------------------------------------------------------------
 
@@ -313,7 +313,9 @@ class GroupCoordinator:
 
         :raises ApiError: when this broker is not the group's coordinator, or the offsets cannot be deleted now.
         """
-        self.runtime.run(self._partition_of_members(group_id), lambda shard: shard.offsets.delete(group_id, partitions, answer, client_id))
+        self.runtime.run(
+            self._partition_for_non_empty_id(group_id), lambda shard: shard.offsets.delete(group_id, partitions, answer, client_id)
+        )
 
     # --- administration --------------------------------------------------------------------------
 
@@ -349,7 +351,7 @@ class GroupCoordinator:
             return {"group_id": group_id, "error_code": error.error}
         group = shard.groups.by_id.get(group_id)
         if group is not None:
-            return _described(group)
+            return _describe_group(group)
         found = "is not a classic group" if shard.all_groups.get(group_id) else "not found"
         dead: DescribeGroupsResponse.Group.Body = {"group_id": group_id, "group_state": str(GroupState.DEAD), "error_code": Errors.NONE}
         if version >= DESCRIBE_NOT_FOUND_FROM:
@@ -362,7 +364,7 @@ class GroupCoordinator:
 
     def _describe_consumer_group(self, group_id: str) -> ConsumerGroupDescribeResponse.Group.Body:
         try:
-            group = self.runtime.readable_shard(self._partition_of_members(group_id)).consumers.existing(group_id)
+            group = self.runtime.readable_shard(self._partition_for_non_empty_id(group_id)).consumers.existing(group_id)
         except ApiError as error:
             return {"group_id": group_id, "error_code": error.error, "error_message": error.message}
         return describe(group, self._topics.image, default_assignor=configured_assignors(self._config)[0])
@@ -370,7 +372,7 @@ class GroupCoordinator:
     def describe_streams_group(self, group_id: str, *, with_description: bool) -> StreamsGroupDescribeResponse.Group.Body:
         """Describe one group for a StreamsGroupDescribe response."""
         try:
-            group = self.runtime.readable_shard(self._partition_of_members(group_id)).streams.existing(group_id)
+            group = self.runtime.readable_shard(self._partition_for_non_empty_id(group_id)).streams.existing(group_id)
         except ApiError as error:
             return {"group_id": group_id, "error_code": error.error, "error_message": error.message}
         return describe_streams(group, with_description=with_description)
@@ -405,7 +407,7 @@ class GroupCoordinator:
             self.runtime.run(partition, partial(GroupShard.delete_groups, group_ids=ids, answer=answered))
 
 
-def _described(group: ClassicGroup) -> DescribeGroupsResponse.Group.Body:
+def _describe_group(group: ClassicGroup) -> DescribeGroupsResponse.Group.Body:
     """Build a group's entry in a DescribeGroups response. Member metadata is included only while the group is stable."""
     is_stable = group.state is GroupState.STABLE
     return {

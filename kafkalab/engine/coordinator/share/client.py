@@ -103,9 +103,9 @@ class ShareStateClient:
             if not call.is_wanted():
                 call.answer(StateAnswer(Errors.NOT_COORDINATOR))
             elif broker_id < 0:
-                self._answered(call, _NO_ANSWER)
+                self._on_call_result(call, _NO_ANSWER)
             elif broker_id == self._node_id:
-                self._local.handle(call.api, call.key, call.state, partial(self._answered, call))
+                self._local.handle(call.api, call.key, call.state, partial(self._on_call_result, call))
             elif (
                 self._under_way.get(broker_id)
                 # A response has only one entry per share partition, so a second call for the same share partition must go in the next
@@ -123,7 +123,7 @@ class ShareStateClient:
             # coordinator as unavailable.
             timeout_ms = 2 * self._config.get_int("share.coordinator.write.timeout.ms")
             any_api: Any = api
-            self.network.send(broker_id, any_api, body, partial(self._received, broker_id, sent.values()), timeout_ms=timeout_ms)
+            self.network.send(broker_id, any_api, body, partial(self._on_response, broker_id, sent.values()), timeout_ms=timeout_ms)
 
     def _coordinator_of(self, key: SharePartitionKey) -> int:
         partition = self._image.partition(SHARE_GROUP_STATE_TOPIC, self._local.partition_for(coordinator_key(key)))
@@ -131,17 +131,19 @@ class ShareStateClient:
             self._create_topics([SHARE_GROUP_STATE_TOPIC])
         return -1 if partition is None else partition.leader
 
-    def _received(self, broker_id: int, calls: Iterable[_StateCall], response: Any) -> None:
+    def _on_response(self, broker_id: int, calls: Iterable[_StateCall], response: Any) -> None:
         self._under_way[broker_id] -= 1
         self._queue()
         rows = {(topic.topic_id, row.partition): row for topic in getattr(response, "results", ()) for row in topic.partitions}
         for call in calls:
             if (row := rows.get((call.key.topic_id, call.key.partition))) is None:
-                self._answered(call, _NO_ANSWER)
+                self._on_call_result(call, _NO_ANSWER)
             else:
-                self._answered(call, StateAnswer(Errors.of(row.error_code), from_fields(row, RESPONSE_FIELDS[call.api]), row.error_message))
+                self._on_call_result(
+                    call, StateAnswer(Errors.of(row.error_code), from_fields(row, RESPONSE_FIELDS[call.api]), row.error_message)
+                )
 
-    def _answered(self, call: _StateCall, answer: StateAnswer) -> None:
+    def _on_call_result(self, call: _StateCall, answer: StateAnswer) -> None:
         is_transient = answer.error in _TRANSIENT
         if answer.error is Errors.UNKNOWN_TOPIC_OR_PARTITION:
             # The coordinator does not know the partition. Retry if it exists in this broker's metadata, because the coordinator's metadata

@@ -69,7 +69,7 @@ def decode_state(key: bytes | None, value: bytes | None) -> CoordinatorRecord:
 
 
 @dataclass(slots=True)
-class _Stored:
+class _StoredState:
     state: ShareState
     snapshot_epoch: int = 0
     updates: int = 0
@@ -91,7 +91,7 @@ class ShareShard:
         self._clock = clock
         self._sink = sink
         self._image = image
-        self._stored: dict[SharePartitionKey, _Stored] = {}
+        self._stored: dict[SharePartitionKey, _StoredState] = {}
         self._records = 0
         """The number of records replayed since the log was last pruned."""
         self._unreported: dict[SharePartitionKey, None] = {}
@@ -100,7 +100,7 @@ class ShareShard:
 
     def replay(self, key: RecordKey, value: RecordValue | None) -> None:
         self._records += 1
-        key = _plain(key)
+        key = _to_share_partition_key(key)
         self._unreported[key] = None
         if self.context.is_active and not self._report_timer.is_set:
             self._report_timer.set(until_sample_ms(self._clock.now_ms()), self._report)
@@ -108,7 +108,7 @@ class ShareShard:
             self._stored.pop(key, None)
             return
         # Start from an empty state if the key is unknown. A pruned log may start with update records that precede the key's first snapshot.
-        stored = self._stored.get(key) or self._stored.setdefault(key, _Stored(ShareState()))
+        stored = self._stored.get(key) or self._stored.setdefault(key, _StoredState(ShareState()))
         if isinstance(value, ShareSnapshotValue):
             batches = combine(value.state_batches, value.start_offset)
             stored.state = ShareState(value.state_epoch, value.start_offset, batches, value.delivery_complete_count, value.leader_epoch)
@@ -123,7 +123,7 @@ class ShareShard:
     def begin(self, load_ms: float) -> None:
         self._report()
         self.forget_deleted_topics()
-        self._prune_later()
+        self._schedule_prune()
 
     def close(self) -> None:
         self._report_timer.cancel()
@@ -154,7 +154,7 @@ class ShareShard:
         committed.
         """
         writes = self.context.writes
-        if key in map(_plain, writes.pending_keys()):
+        if key in map(_to_share_partition_key, writes.pending_keys()):
             writes.when_settled(lambda error: answer(StateAnswer(error)) if error else self.run(command, asked, key, answer))
             return
         try:
@@ -213,7 +213,7 @@ class ShareShard:
     def _renew(self, key: SharePartitionKey, asked: ShareState) -> tuple[CoordinatorRecord | None, ShareState]:
         return self._snapshot(key, self._existing(key, "Read").state) if key in self._stored else None, asked
 
-    def _existing(self, key: SharePartitionKey, operation: str) -> _Stored:
+    def _existing(self, key: SharePartitionKey, operation: str) -> _StoredState:
         stored = self._stored.get(key)
         if stored is None:
             raise ApiError(Errors.INVALID_REQUEST, f"{operation} operation on uninitialized share partition not allowed.")
@@ -243,14 +243,14 @@ class ShareShard:
         for key in [key for key in self._stored if key.topic_id not in self._image.topics_by_id]:
             self.run(ShareShard.delete, ShareState(), key, lambda answer: None)
 
-    def _prune_later(self) -> None:
+    def _schedule_prune(self) -> None:
         self.context.timers.schedule(("prune",), self._config.get_int("share.coordinator.state.topic.prune.interval.ms"), self._prune)
 
     def _prune(self) -> None:
         """Write a snapshot for every share partition, then delete all earlier records. ``__share_group_state`` is not compacted, so its log
         would otherwise grow without limit.
         """
-        self._prune_later()
+        self._schedule_prune()
         if self._records <= 2 * len(self._stored):
             return
         delete = self._pruner.deletion_of_committed(self.context.topic_partition)
@@ -260,11 +260,11 @@ class ShareShard:
                 self._records = len(self._stored)
                 delete()
 
-        keys = [*self._stored, *map(_plain, self.context.writes.pending_keys())]
+        keys = [*self._stored, *map(_to_share_partition_key, self.context.writes.pending_keys())]
         gather(keys, partial(self.run, ShareShard._renew, ShareState()), renewed)
 
 
-def _plain(key: RecordKey) -> SharePartitionKey:
+def _to_share_partition_key(key: RecordKey) -> SharePartitionKey:
     """Convert a record key to a plain ``SharePartitionKey``, which does not depend on the record type."""
     assert isinstance(key, SharePartitionKey), "the topic has no other keys"
     return SharePartitionKey(key.group_id, key.topic_id, key.partition)
@@ -277,7 +277,7 @@ def _updated(state: ShareState, update: ShareUpdateValue) -> ShareState:
     return ShareState(state.state_epoch, start_offset, batches, update.delivery_complete_count, leader_epoch)
 
 
-def _fence(stored: _Stored, asked: ShareState) -> None:
+def _fence(stored: _StoredState, asked: ShareState) -> None:
     if min(asked.leader_epoch, asked.state_epoch) < 0:
         raise ApiError(Errors.INVALID_REQUEST, "An epoch cannot be a negative number.")
     if asked.leader_epoch < stored.fencing_epoch:

@@ -33,7 +33,7 @@ _FENCED: Final = frozenset({Errors.INVALID_PRODUCER_EPOCH, Errors.TRANSACTION_CO
 """Errors indicating that a newer coordinator has taken over."""
 
 
-class _Ending:
+class _PendingMarkers:
     """A transaction with markers still to be written."""
 
     __slots__ = ("coordinator_epoch", "is_cancelled", "missing", "transactional_id", "value")
@@ -66,18 +66,18 @@ class MarkerSender:
         self._leader_of = leader_of
         self._send = send
         self._on_written = on_written
-        self._endings: dict[str, _Ending] = {}
-        self._queues: dict[int, dict[_Ending, set[TopicPartition]]] = {}
+        self._endings: dict[str, _PendingMarkers] = {}
+        self._queues: dict[int, dict[_PendingMarkers, set[TopicPartition]]] = {}
         """The markers queued for the next request to each broker."""
         self._busy: set[int] = set()
         """The brokers with a request in flight."""
-        self._retries: dict[_Ending, set[TopicPartition]] = {}
+        self._retries: dict[_PendingMarkers, set[TopicPartition]] = {}
         self._timer = Alarm(clock)
 
     def write(self, transactional_id: str, value: TransactionLogValue, *, coordinator_epoch: int) -> None:
         """Write the markers of a prepared transaction."""
         self.cancel(transactional_id)
-        ending = self._endings[transactional_id] = _Ending(transactional_id, value, coordinator_epoch)
+        ending = self._endings[transactional_id] = _PendingMarkers(transactional_id, value, coordinator_epoch)
         self._enqueue(ending, set(ending.missing))
 
     def missing(self, transactional_id: str, partitions: frozenset[TopicPartition]) -> Collection[TopicPartition]:
@@ -97,7 +97,7 @@ class MarkerSender:
             self.cancel(transactional_id)
         self._timer.cancel()
 
-    def _enqueue(self, ending: _Ending, partitions: set[TopicPartition]) -> None:
+    def _enqueue(self, ending: _PendingMarkers, partitions: set[TopicPartition]) -> None:
         brokers = set()
         for tp in partitions:
             leader = self._leader_of(tp)
@@ -120,9 +120,11 @@ class MarkerSender:
             return
         self._busy.add(broker_id)
         markers = [ending.marker(partitions) for ending, partitions in batch.items()]
-        self._send(broker_id, {"markers": markers}, lambda response: self._answered(broker_id, batch, response))
+        self._send(broker_id, {"markers": markers}, lambda response: self._on_response(broker_id, batch, response))
 
-    def _answered(self, broker_id: int, batch: Mapping[_Ending, set[TopicPartition]], response: WriteTxnMarkersResponse | None) -> None:
+    def _on_response(
+        self, broker_id: int, batch: Mapping[_PendingMarkers, set[TopicPartition]], response: WriteTxnMarkersResponse | None
+    ) -> None:
         self._busy.discard(broker_id)
         results: dict[tuple[int, TopicPartition], Errors] = {}
         if response is not None:
@@ -144,12 +146,12 @@ class MarkerSender:
             self._finish(ending)
         self._flush(broker_id)
 
-    def _finish(self, ending: _Ending) -> None:
+    def _finish(self, ending: _PendingMarkers) -> None:
         if not ending.missing and not ending.is_cancelled:
             self.cancel(ending.transactional_id)
             self._on_written(ending.transactional_id, ending.value)
 
-    def _retry(self, ending: _Ending, tp: TopicPartition) -> None:
+    def _retry(self, ending: _PendingMarkers, tp: TopicPartition) -> None:
         self._retries.setdefault(ending, set()).add(tp)
         if not self._timer.is_set:
             self._timer.set(RETRY_MS, self._retry_all)

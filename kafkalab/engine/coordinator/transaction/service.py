@@ -125,8 +125,8 @@ class TransactionCoordinator:
         """
         self.runtime.on_leader(partition, leader_epoch)
         if self._abort_timer is None:
-            self._abort_later()
-            self._forget_later()
+            self._schedule_abort_check()
+            self._schedule_id_expiry()
 
     def on_resigned(self, partition: int) -> None:
         """Called when this broker loses leadership of a partition."""
@@ -288,12 +288,12 @@ class TransactionCoordinator:
 
     # --- time ------------------------------------------------------------------------------------
 
-    def _abort_later(self) -> None:
+    def _schedule_abort_check(self) -> None:
         interval_ms = self._config.get_int("transaction.abort.timed.out.transaction.cleanup.interval.ms")
         self._abort_timer = self._clock.call_later(interval_ms, self._abort_timed_out)
 
     def _abort_timed_out(self) -> None:
-        self._abort_later()
+        self._schedule_abort_check()
         for shard in list(self.runtime.shards.values()):
             for transactional_id in shard.timed_out() if shard.context.is_active else ():
 
@@ -302,12 +302,12 @@ class TransactionCoordinator:
 
                 self._run_with_producer_id(transactional_id, abort, lambda error, producer: None)
 
-    def _forget_later(self) -> None:
+    def _schedule_id_expiry(self) -> None:
         interval_ms = self._config.get_int("transaction.remove.expired.transaction.cleanup.interval.ms")
-        self._forget_timer = self._clock.call_later(interval_ms, self._forget_unused)
+        self._forget_timer = self._clock.call_later(interval_ms, self._remove_expired_ids)
 
-    def _forget_unused(self) -> None:
-        self._forget_later()
+    def _remove_expired_ids(self) -> None:
+        self._schedule_id_expiry()
         retention_ms = self._config.get_int("transactional.id.expiration.ms")
         for partition, shard in list(self.runtime.shards.items()):
             if shard.context.is_active:

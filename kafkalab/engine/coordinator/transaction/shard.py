@@ -133,7 +133,7 @@ class TransactionShard:
         """Called when this broker loses leadership."""
         self._telemetry.close()
         for transactional_id in list(self._waiting):
-            self._refuse_waiting(transactional_id, Errors.NOT_COORDINATOR)
+            self._reject_waiting(transactional_id, Errors.NOT_COORDINATOR)
         for transactional_id in self._by_id:
             self._on_closed(transactional_id)
 
@@ -164,12 +164,12 @@ class TransactionShard:
         :param expected: the previous id and epoch of a producer that is recovering from an error.
         :raises ApiError: if the producer itself is fenced or must retry.
         """
-        self._refuse_while_changing(transactional_id)
+        self._reject_if_pending(transactional_id)
         now_ms = self._clock.wall_ms()
         value = self._by_id.get(transactional_id)
         if value is None:
-            producer = ProducerIdAndEpoch(_given(new_producer_id), 0)
-            return self._initialized(
+            producer = ProducerIdAndEpoch(_require_producer_id(new_producer_id), 0)
+            return self._init_result(
                 transactional_id, transitions.new_producer(producer, timeout_ms=timeout_ms, now_ms=now_ms), None, answer
             )
         current = producer_of(value)
@@ -188,7 +188,7 @@ class TransactionShard:
             return self._fence(transactional_id, value, new_producer_id=new_producer_id, answer=aborted)
         last_epoch: int | None = None if expected is None else current.epoch
         if is_exhausted(current.epoch) and (expected is None or expected.epoch == current.epoch):
-            producer = ProducerIdAndEpoch(_given(new_producer_id), 0)
+            producer = ProducerIdAndEpoch(_require_producer_id(new_producer_id), 0)
         elif expected is None or expected.epoch == current.epoch:
             producer = ProducerIdAndEpoch(current.producer_id, current.epoch + 1)
         elif expected.epoch == self._last_epochs.get(transactional_id):
@@ -196,14 +196,14 @@ class TransactionShard:
             producer, last_epoch = current, expected.epoch
         else:
             raise ApiError(Errors.PRODUCER_FENCED)
-        return self._initialized(
+        return self._init_result(
             transactional_id, transitions.initialize(value, producer, timeout_ms=timeout_ms, now_ms=now_ms), last_epoch, answer
         )
 
-    def _initialized(self, transactional_id: str, value: TransactionLogValue, last_epoch: int | None, answer: ProducerAnswer) -> Result:
+    def _init_result(self, transactional_id: str, value: TransactionLogValue, last_epoch: int | None, answer: ProducerAnswer) -> Result:
         def done(error: Errors) -> Result | None:
             if not error:
-                self._remember(transactional_id, last_epoch)
+                self._set_last_epoch(transactional_id, last_epoch)
             answer(error, None if error else producer_of(value))
             return self._add_waiting(transactional_id)
 
@@ -223,7 +223,7 @@ class TransactionShard:
             added.answer(Errors.CONCURRENT_TRANSACTIONS)
             return None
         if not waiting:
-            self.context.timers.schedule(("waiting", transactional_id), WAIT_MS, lambda: self._refuse_waiting(transactional_id))
+            self.context.timers.schedule(("waiting", transactional_id), WAIT_MS, lambda: self._reject_waiting(transactional_id))
         waiting.append(added)
         return None
 
@@ -257,7 +257,7 @@ class TransactionShard:
         self.context.timers.cancel(("waiting", transactional_id))
         return self._add_all(transactional_id, self._waiting.pop(transactional_id))
 
-    def _refuse_waiting(self, transactional_id: str, error: Errors = Errors.CONCURRENT_TRANSACTIONS) -> None:
+    def _reject_waiting(self, transactional_id: str, error: Errors = Errors.CONCURRENT_TRANSACTIONS) -> None:
         for request in self._waiting.pop(transactional_id, ()):
             request.answer(error)
 
@@ -302,7 +302,7 @@ class TransactionShard:
         """
         if version < EPOCH_BUMP_SINCE:
             return self._end_and_keep_epoch(transactional_id, producer, is_commit=is_commit, version=version, answer=answer)
-        self._refuse_while_changing(transactional_id)
+        self._reject_if_pending(transactional_id)
         value = self._by_id.get(transactional_id)
         if value is None:
             raise ApiError(Errors.INVALID_PRODUCER_ID_MAPPING)
@@ -319,7 +319,7 @@ class TransactionShard:
             raise ApiError(Errors.PRODUCER_FENCED)
         if is_commit and value.transaction_status != TransactionState.ONGOING:
             raise ApiError(Errors.INVALID_TXN_STATE)
-        next_producer_id = _given(new_producer_id) if is_exhausted(value.producer_epoch) else NO_PRODUCER_ID
+        next_producer_id = _require_producer_id(new_producer_id) if is_exhausted(value.producer_epoch) else NO_PRODUCER_ID
         prepared = transitions.prepare_end(
             value, is_commit=is_commit, version=version, next_producer_id=next_producer_id, now_ms=self._clock.wall_ms()
         )
@@ -334,7 +334,7 @@ class TransactionShard:
         retry, and succeeds only if it asks for the same outcome as the last transaction.
         """
         value = self._current(transactional_id, producer)
-        self._refuse_while_changing(transactional_id)
+        self._reject_if_pending(transactional_id)
         if value.transaction_status != TransactionState.ONGOING:
             if _RESULTS.get(TransactionState(value.transaction_status)) is not is_commit:
                 raise ApiError(Errors.INVALID_TXN_STATE)
@@ -365,7 +365,7 @@ class TransactionShard:
         """Abort an ongoing transaction and fence its producer."""
         version = self._transaction_version()
         bumps_epoch = version >= EPOCH_BUMP_SINCE
-        next_producer_id = _given(new_producer_id) if bumps_epoch and is_exhausted(value.producer_epoch) else NO_PRODUCER_ID
+        next_producer_id = _require_producer_id(new_producer_id) if bumps_epoch and is_exhausted(value.producer_epoch) else NO_PRODUCER_ID
         prepared = transitions.prepare_end(
             value,
             is_commit=False,
@@ -379,7 +379,7 @@ class TransactionShard:
     def _prepare(self, transactional_id: str, prepared: TransactionLogValue, last_epoch: int | None, answer: ProducerAnswer) -> Result:
         def done(error: Errors) -> Result | None:
             if not error:
-                self._remember(transactional_id, last_epoch)
+                self._set_last_epoch(transactional_id, last_epoch)
             answer(error, None if error else transitions.next_producer_of(prepared))
             return self._add_waiting(transactional_id)
 
@@ -426,7 +426,7 @@ class TransactionShard:
     def _is_pending(self, transactional_id: str) -> bool:
         return TransactionLogKey(transactional_id) in self.context.writes.pending_keys()
 
-    def _refuse_while_changing(self, transactional_id: str) -> None:
+    def _reject_if_pending(self, transactional_id: str) -> None:
         """Reject a request while a state change is pending. Call this before validating the epoch, because the producer may already be
         using the new epoch from the pending change.
         """
@@ -441,14 +441,14 @@ class TransactionShard:
         is_legacy = self._transaction_version() < TAGGED_FIELDS_SINCE
         return TransactionLogKey(transactional_id), value if value.is_legacy is is_legacy else replace(value, is_legacy=is_legacy)
 
-    def _remember(self, transactional_id: str, last_epoch: int | None) -> None:
+    def _set_last_epoch(self, transactional_id: str, last_epoch: int | None) -> None:
         if last_epoch is None:
             self._last_epochs.pop(transactional_id, None)
         else:
             self._last_epochs[transactional_id] = last_epoch
 
 
-def _given(new_producer_id: int | None) -> int:
+def _require_producer_id(new_producer_id: int | None) -> int:
     """Return the new producer id.
 
     :raises ApiError: COORDINATOR_LOAD_IN_PROGRESS if the controller did not allocate an id in time. Clients retry on this error.

@@ -16,7 +16,7 @@ from kafkalab.engine.record.batch import BatchHeader
 from kafkalab.engine.record.control import ControlType
 
 
-class _Ongoing(NamedTuple):
+class _OngoingAbort(NamedTuple):
     entry: AbortedTransaction
     has_batches: bool
 
@@ -32,7 +32,7 @@ class CleanedTransactions:
     def __init__(self) -> None:
         # A heap of aborted transactions that have not been reached yet, ordered by first offset.
         self._pending: list[tuple[int, int, AbortedTransaction]] = []
-        self._aborted: dict[int, _Ongoing] = {}
+        self._aborted: dict[int, _OngoingAbort] = {}
         self._committed: set[int] = set()
         self.retained: list[AbortedTransaction] = []
         """The aborted transactions that still have batches in the compacted log. The caller writes them to the new transaction index and
@@ -49,7 +49,7 @@ class CleanedTransactions:
 
         :param control_type: the marker's type, or None for an empty control batch.
         """
-        self._reach(header.last_offset)
+        self._advance_to(header.last_offset)
         if control_type is None:
             return True
         if control_type is ControlType.ABORT:
@@ -68,7 +68,7 @@ class CleanedTransactions:
     def on_records(self, header: BatchHeader) -> bool:
         """Process a data batch, and return whether it belongs to an aborted transaction."""
         if self._pending:
-            self._reach(header.last_offset)
+            self._advance_to(header.last_offset)
         if not header.is_transactional:
             return False
         ongoing = self._aborted.get(header.producer_id)
@@ -79,9 +79,9 @@ class CleanedTransactions:
             self._aborted[header.producer_id] = ongoing._replace(has_batches=True)
         return True
 
-    def _reach(self, offset: int) -> None:
+    def _advance_to(self, offset: int) -> None:
         pending = self._pending
         while pending and pending[0][0] <= offset:
             entry = heapq.heappop(pending)[2]
             # Ignore duplicates: a transaction that spans several segments is added once per segment.
-            self._aborted.setdefault(entry.producer_id, _Ongoing(entry, False))
+            self._aborted.setdefault(entry.producer_id, _OngoingAbort(entry, False))

@@ -138,7 +138,7 @@ class LogCleaner:
         self._last_stable_offset = last_stable_offset
         self._delete_old = delete_old
         self._activity = activity
-        self._timer.set(self.config.backoff_ms, self._look_for_work)
+        self._timer.set(self.config.backoff_ms, self._select_next_log)
 
     def stop(self) -> None:
         """Abort the running compaction and remove its temporary files."""
@@ -162,7 +162,7 @@ class LogCleaner:
         """Abort any compaction in progress for this partition, so that the cleaner stops modifying its log."""
         if self._cleaning is not None and self._cleaning.log.topic_partition == tp:
             self._abort()
-            self._timer.set(0.0, self._look_for_work)
+            self._timer.set(0.0, self._select_next_log)
 
     @property
     def is_cleaning(self) -> TopicPartition | None:
@@ -205,22 +205,22 @@ class LogCleaner:
             return False
         self.requests[log.topic_partition] = CleaningRequest()
         if self._cleaning is None:
-            self._timer.set(0.0, self._look_for_work)
+            self._timer.set(0.0, self._select_next_log)
         return True
 
     # --- selection -------------------------------------------------------------------------------------
 
-    def _look_for_work(self) -> None:
+    def _select_next_log(self) -> None:
         requested = self._next_requested()
         dirtiest = requested or (self._dirtiest() if self.config.enabled else None)
         if self.config.enabled:
-            for log in [log for tp, log in self._logs.items() if self._may_touch(tp, log)]:
+            for log in [log for tp, log in self._logs.items() if self._is_cleanable(tp, log)]:
                 if dirtiest is None or log is not dirtiest.log:
                     # Ignore disk errors, because they have already been reported to the log manager.
                     with contextlib.suppress(ApiError):
                         self._delete_old(log)
         if dirtiest is None:
-            self._timer.set(self.config.backoff_ms, self._look_for_work)
+            self._timer.set(self.config.backoff_ms, self._select_next_log)
             return
         log = dirtiest.log
         _log.debug(
@@ -246,11 +246,11 @@ class LogCleaner:
         self._pace.begin(self._began_ms)
         self._timer.set(0.0, self._work)
 
-    def _may_touch(self, tp: TopicPartition, log: Log) -> bool:
+    def _is_cleanable(self, tp: TopicPartition, log: Log) -> bool:
         return log.config.compacted and tp not in self.uncleanable and tp not in self._moving
 
     def _candidate(self, log: Log) -> LogToClean | None:
-        if not self._may_touch(log.topic_partition, log) or (last_stable_offset := self._last_stable_offset(log)) is None:
+        if not self._is_cleanable(log.topic_partition, log) or (last_stable_offset := self._last_stable_offset(log)) is None:
             return None
         try:
             return log_to_clean(log, last_stable_offset, self._clock.wall_ms())
@@ -306,7 +306,7 @@ class LogCleaner:
                     return
                 moved += step
                 if moved >= slice_bytes or self._clock.now_ms() - began_ms >= slice_ms:
-                    self._rest(moved, began_ms)
+                    self._throttle(moved, began_ms)
                     return
         except CleaningAborted as why:
             _log.info("compaction aborted: %s", why)
@@ -321,7 +321,7 @@ class LogCleaner:
         else:
             self._done(cleaning)
 
-    def _rest(self, moved: int, began_ms: float) -> None:
+    def _throttle(self, moved: int, began_ms: float) -> None:
         """Pause long enough to stay within the cleaner's share of event loop time and its I/O rate limit."""
         now_ms = self._clock.now_ms()
         activity = self._seen_activity if self._activity is None else self._activity()
@@ -363,13 +363,13 @@ class LogCleaner:
         if self.on_compacted is not None:
             self.on_compacted(log, stats)
         # Check again immediately, because there may be more logs to compact or old segments to delete.
-        self._timer.set(0.0, self._look_for_work)
+        self._timer.set(0.0, self._select_next_log)
 
     def _finish(self) -> None:
         """Clean up after an aborted or failed compaction. The cleaner looks for dirty logs again after its backoff delay."""
         self._abort()
         is_asked = any(request.is_open for request in self.requests.values())
-        self._timer.set(0.0 if is_asked else self.config.backoff_ms, self._look_for_work)
+        self._timer.set(0.0 if is_asked else self.config.backoff_ms, self._select_next_log)
 
     def _abort(self) -> None:
         self._run += 1

@@ -155,7 +155,7 @@ class Cleaning:
                         data, first, stop = records_data(chunk, at, header)
                         starts: list[int] = []
                         for stretch in iter_stretches(data, header.record_count, first, stop):
-                            if not self._note_keys(header, stretch):
+                            if not self._add_keys_to_map(header, stretch):
                                 return
                             starts += stretch.starts
                             records += len(stretch.keys)
@@ -169,7 +169,7 @@ class Cleaning:
             next_offset = dirty[number + 1].base_offset if number + 1 < len(dirty) else end
             self._map.latest_offset = max(self._map.latest_offset, next_offset - 1)
 
-    def _note_keys(self, header: BatchHeader, stretch: Stretch) -> bool:
+    def _add_keys_to_map(self, header: BatchHeader, stretch: Stretch) -> bool:
         keys, deltas, has_value = stretch.keys, stretch.offset_deltas, stretch.has_value
         base = header.base_offset
         if (all(keys) or None not in keys) and base + deltas[0] >= self._first_dirty_offset:
@@ -259,18 +259,18 @@ class Cleaning:
             self._check(segment)
             chunk = segment.file.read(position, min(max(self._read_bytes, next_bytes + HEADER_BYTES), size - position))
             if len(chunk) < max(HEADER_BYTES, next_bytes) or read_header(chunk).size_bytes < HEADER_BYTES:
-                raise _no_batch(segment, position)
+                raise _corrupt_batch_error(segment, position)
             used = 0
             if batches := list(iter_headers(chunk)):
                 for at, header in batches:
                     if header.magic != MAGIC:
-                        raise _no_batch(segment, position + at)
+                        raise _corrupt_batch_error(segment, position + at)
                 used = batches[-1][0] + batches[-1][1].size_bytes
                 yield chunk, batches, used
             position += used
             next_bytes = read_header(chunk, used).size_bytes if len(chunk) - used >= HEADER_BYTES else 0
             if position + next_bytes > size:
-                raise _no_batch(segment, position)
+                raise _corrupt_batch_error(segment, position)
 
     def _check(self, segment: Segment | None = None) -> None:
         if self.log.truncations != self._truncations:
@@ -296,24 +296,24 @@ class _Output:
     def add(self, at: int, header: BatchHeader, kept: bytes | bool) -> None:
         if kept is True:
             if at != self._raw_end:
-                self._end_raw()
+                self._flush_unchanged()
                 self._raw_start = at
             self._raw_end = at + header.size_bytes
             self._notes.append((header.last_offset, header.max_timestamp, header.size_bytes))
             return
         self.is_changed = True
         if isinstance(kept, bytes):
-            self._end_raw()
+            self._flush_unchanged()
             self._parts.append(kept)
             self._notes.append((header.last_offset, read_header(kept).max_timestamp, len(kept)))
 
-    def _end_raw(self) -> None:
+    def _flush_unchanged(self) -> None:
         if self._raw_end > self._raw_start:
             self._parts.append(self._chunk[self._raw_start : self._raw_end])
         self._raw_start = self._raw_end
 
     def write_to(self, segment: Segment, index_interval_bytes: int) -> int:
-        self._end_raw()
+        self._flush_unchanged()
         if not self._parts:
             return 0
         body = self._parts[0] if len(self._parts) == 1 else b"".join(self._parts)
@@ -360,6 +360,6 @@ def group_segments(
     return groups
 
 
-def _no_batch(segment: Segment, position: int) -> ApiError:
+def _corrupt_batch_error(segment: Segment, position: int) -> ApiError:
     name = Path(segment.path(LOG_SUFFIX)).name
     return ApiError(Errors.CORRUPT_MESSAGE, f"Log segment may be corrupt: no batch at position {position} of {name}")

@@ -12,18 +12,18 @@ from collections.abc import Callable
 from typing import Final
 
 
-def _known(*names: str) -> frozenset[int]:
+def _defined_errnos(*names: str) -> frozenset[int]:
     """Return the errno values for the given names, skipping names that are not defined on this platform."""
     return frozenset(number for name in names if (number := getattr(errno, name, None)) is not None)
 
 
-_NO_DESCRIPTOR: Final = _known("EMFILE", "ENFILE")
-_TEMPORARY: Final = _NO_DESCRIPTOR | _known("EAGAIN", "EBUSY", "EINTR", "ENOBUFS", "ENOLCK", "ENOMEM", "ETXTBSY")
-_DISK_ERRNOS: Final = _known(
+_NO_DESCRIPTOR: Final = _defined_errnos("EMFILE", "ENFILE")
+_TEMPORARY: Final = _NO_DESCRIPTOR | _defined_errnos("EAGAIN", "EBUSY", "EINTR", "ENOBUFS", "ENOLCK", "ENOMEM", "ETXTBSY")
+_DISK_ERRNOS: Final = _defined_errnos(
     "EIO", "ENOSPC", "EDQUOT", "EROFS", "ENODEV", "ENXIO", "ENOMEDIUM", "EMEDIUMTYPE", "EREMOTEIO", "EUCLEAN", "ESTALE", "ETIMEDOUT"
 )
 """The errno values that indicate a disk failure. ESTALE and ETIMEDOUT occur when a network file system's server is unreachable."""
-_POSSIBLE_DISK_ERRNOS: Final = _known("ENOENT", "ENOTDIR", "EACCES", "EPERM")
+_POSSIBLE_DISK_ERRNOS: Final = _defined_errnos("ENOENT", "ENOTDIR", "EACCES", "EPERM")
 
 # Windows error codes (winerror.h) are more precise than errno. For example, errno is EACCES both for a write-protected disk and for a file
 # that is in use.

@@ -158,7 +158,7 @@ class FaultyStorage(FileStorage):
         self._synced.pop(name, None)
         if sync:
             self._replaced.pop(name, None)
-            self._note_names_synced(path.parent)
+            self._mark_directory_synced(path.parent)
 
     def _create_small(self, path: Path, content: bytes) -> bool:
         if self.faults.active or not super()._create_small(path, content):
@@ -216,7 +216,7 @@ class FaultyStorage(FileStorage):
     def sync_dir(self, path: Path) -> None:
         self.faults.check_read(path)
         super().sync_dir(path)
-        self._note_names_synced(path)
+        self._mark_directory_synced(path)
 
     def sync_later(self, files: Sequence[DataFile], directories: Sequence[Path], done: Done) -> None:
         try:
@@ -228,22 +228,22 @@ class FaultyStorage(FileStorage):
         states = [(file, *_size_and_inode(file.path)) for file in files if isinstance(file, FaultyFile)]
         assert len(states) == len(files), "a storage syncs its own files"
         names = [(str(path), frozenset(self._new_names.get(str(path), ()))) for path in directories]
-        super().sync_later(files, directories, partial(self._synced_later, states, names, done))
+        super().sync_later(files, directories, partial(self._on_background_sync, states, names, done))
 
-    def _synced_later(
+    def _on_background_sync(
         self, states: list[tuple[FaultyFile, int, int]], names: list[tuple[str, frozenset[str]]], done: Done, error: OSError | None
     ) -> None:
         if error is None:
             for file, size, inode in states:
                 if file.path in self._replaced or self._synced.get(file.path, size) < size:
-                    self._note_synced_later(file.path, size, inode)
+                    self._record_background_sync(file.path, size, inode)
             for directory, synced in names:
                 if unsynced := self._new_names.get(directory):
                     # Entries created after the sync started are still unsynced.
                     unsynced -= synced
         done(error)
 
-    def _note_synced_later(self, path: str, size: int, inode: int) -> None:
+    def _record_background_sync(self, path: str, size: int, inode: int) -> None:
         """Record a completed background sync. ``size`` and ``inode`` describe the file as it was when the sync was requested."""
         size_now, inode_now = _size_and_inode(path)
         if inode == inode_now:
@@ -306,7 +306,7 @@ class FaultyStorage(FileStorage):
         for directory in [directory for directory in self._new_names if is_moved(directory)]:
             self._new_names[renamed(directory)] = set(map(renamed, self._new_names.pop(directory)))
 
-    def _note_names_synced(self, directory: Path) -> None:
+    def _mark_directory_synced(self, directory: Path) -> None:
         self._new_names.pop(str(directory), None)
 
     def _forget(self, name: str) -> None:

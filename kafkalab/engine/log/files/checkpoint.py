@@ -73,7 +73,7 @@ class OffsetsFile:
         """Write the offsets to the file. ``then`` is called when they are on disk or the write fails, possibly before this method
         returns.
         """
-        then = then or _nothing
+        then = then or _no_op
         if self._writing is None:
             if offsets == self._current and self._was_written:
                 then()
@@ -114,7 +114,7 @@ class OffsetsFile:
             then()
 
 
-def _nothing() -> None:
+def _no_op() -> None:
     """No-op callback for callers that do not wait."""
 
 

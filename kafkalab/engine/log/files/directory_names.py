@@ -53,14 +53,14 @@ def is_deleted_name(name: str) -> bool:
 
 def future_name(tp: TopicPartition, topic_id: uuid.UUID | None, seed: str) -> str:
     """Generate a directory name for a future replica. The unique part is derived from the seed, so that simulations are reproducible."""
-    return f"{tp}.{_unique(topic_id, seed)}{FUTURE_SUFFIX}"
+    return f"{tp}.{_unique_id(topic_id, seed)}{FUTURE_SUFFIX}"
 
 
 def retired_name(tp: TopicPartition, topic_id: uuid.UUID | None, seed: str, suffix: str) -> str:
     """Generate the directory name for a deleted or stray partition. Long topic names are truncated."""
-    end = f"-{tp.partition}.{_unique(topic_id, seed)}{suffix}"
+    end = f"-{tp.partition}.{_unique_id(topic_id, seed)}{suffix}"
     return tp.topic[: NAME_LENGTH_MAX - len(end)] + end
 
 
-def _unique(topic_id: uuid.UUID | None, seed: str) -> str:
+def _unique_id(topic_id: uuid.UUID | None, seed: str) -> str:
     return uuid.uuid5(topic_id or _NO_TOPIC_ID, seed).hex

@@ -53,7 +53,7 @@ class TopicIdFile:
         if stored is None and topic_id is not None:
             write_topic_id(storage, self._path, topic_id, sync=False)
         elif stored is not None and topic_id is not None and stored != topic_id:
-            raise self._other_topic(stored, topic_id)
+            raise self._topic_id_mismatch(stored, topic_id)
         self.topic_id = topic_id or stored
         self.was_there = stored is not None
         self.is_unsynced = False
@@ -71,7 +71,7 @@ class TopicIdFile:
         if self.topic_id == topic_id:
             return
         if self.topic_id is not None:
-            raise self._other_topic(self.topic_id, topic_id)
+            raise self._topic_id_mismatch(self.topic_id, topic_id)
         try:
             write_topic_id(self._storage, self._path, topic_id, sync=False)
         except OSError as error:
@@ -116,5 +116,5 @@ class TopicIdFile:
                 raise UnreadableLog(text.format(error=error)) from error
             return None
 
-    def _other_topic(self, found: uuid.UUID, wanted: uuid.UUID) -> StorageError:
+    def _topic_id_mismatch(self, found: uuid.UUID, wanted: uuid.UUID) -> StorageError:
         return StorageError(f"{self._path}: the directory belongs to topic id {uuid_to_text(found)}, not to {uuid_to_text(wanted)}")

@@ -31,9 +31,9 @@ class LogsClosing:
         self._is_beginning = False
         self._failures: list[str] = []
         progress.begin()
-        self._go_on()
+        self._close_next()
 
-    def _go_on(self) -> None:
+    def _close_next(self) -> None:
         if self._is_beginning:
             # This method was re-entered, because the storage ran a callback synchronously. The loop in the outer call closes the remaining
             # logs.
@@ -52,4 +52,4 @@ class LogsClosing:
         if refusal is not None:
             self._failures.append(refusal.message or str(refusal))
         self._progress.advance()
-        self._go_on()
+        self._close_next()

@@ -128,13 +128,13 @@ class LogLoader:
             if is_deleted_name(name) and self._storage.is_dir(path):
                 remove_partition(self._storage, path)
             elif (tp := parse_future_name(name)) is not None and self._storage.is_dir(path):
-                self._check_single(tp, path, self._logs.futures.get(tp))
+                self._check_no_duplicate(tp, path, self._logs.futures.get(tp))
                 # The recovery points of future replicas are not checkpointed.
                 closed = ClosedLog(topic_partition=tp, log_dir=directory)
                 try:
                     future = self._open(closed, clean=checkpoints.is_clean, future_name=name)
                 except StorageError as error:
-                    self._leave_out(tp, directory, error)
+                    self._skip_unreadable(tp, directory, error)
                 else:
                     if future.recovery_kept_files:
                         self._events.recovered(future)
@@ -145,7 +145,7 @@ class LogLoader:
                             "Ignoring %s, which is not a partition directory. Apache Kafka would try to load it as a partition.", path
                         )
                         continue
-                    self._check_single(tp, path, self._logs.replicas.get(tp) or self._logs.offline.get(tp))
+                    self._check_no_duplicate(tp, path, self._logs.replicas.get(tp) or self._logs.offline.get(tp))
                     self._load_replica(tp, directory, checkpoints)
                 finally:
                     progress.advance()
@@ -176,7 +176,7 @@ class LogLoader:
         return checkpoints
 
     @staticmethod
-    def _check_single(tp: TopicPartition, path: Path, other: Log | ClosedLog | None) -> None:
+    def _check_no_duplicate(tp: TopicPartition, path: Path, other: Log | ClosedLog | None) -> None:
         if other is not None:
             raise DuplicateReplica(
                 f"Duplicate log directories for {tp} are found in both {path} and {other.directory}. It is likely because "
@@ -198,7 +198,7 @@ class LogLoader:
         try:
             log = self._open(closed, clean=checkpoints.is_clean, compacted_to=None if dirty is None else dirty.get(tp, 0))
         except StorageError as error:
-            self._leave_out(tp, directory, error)
+            self._skip_unreadable(tp, directory, error)
             self._logs.offline.add(replace(closed, unreadable=str(error)) if isinstance(error, UnreadableLog) else closed)
             return
         missing_offsets = max(0, closed.recovery_point - log.log_end_offset)
@@ -207,7 +207,7 @@ class LogLoader:
         if missing_offsets or log.recovery_truncated_bytes or (log.recovered and log.log_end_offset > closed.recovery_point):
             self._events.recovered(log, missing_offsets)
 
-    def _leave_out(self, tp: TopicPartition, directory: Path, error: StorageError) -> None:
+    def _skip_unreadable(self, tp: TopicPartition, directory: Path, error: StorageError) -> None:
         """Skip a log that failed to load because its files are unreadable. Errors that affect the whole log directory are re-raised."""
         is_of_log = isinstance(error, UnreadableLog) or isinstance(error.__cause__, OSError)
         if not is_of_log or self._failures.is_of_directory(error, directory):

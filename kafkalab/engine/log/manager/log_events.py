@@ -22,13 +22,13 @@ class LogEvents:
         self._clock = clock
         self._node_id = node_id
 
-    def _about(self, tp: TopicPartition) -> dict[str, Any]:
+    def _common_fields(self, tp: TopicPartition) -> dict[str, Any]:
         """Return the fields common to all log events."""
         return {"at_ms": self._clock.wall_ms(), "node_id": self._node_id, "topic": tp.topic, "partition": tp.partition}
 
     def recovered(self, log: Log, missing_offsets: int = 0) -> None:
         """Report that a log was recovered after an unclean shutdown, or that it ends before its recovery point."""
-        about = self._about(log.topic_partition)
+        about = self._common_fields(log.topic_partition)
         kept = tuple(map(str, log.recovery_kept_files))
         self._sink.emit(
             LogRecovered(
@@ -43,14 +43,14 @@ class LogEvents:
 
     def replica_failed(self, tp: TopicPartition, cause: str) -> None:
         """Report that a replica's files are unusable."""
-        self._sink.emit(ReplicaFailed(**self._about(tp), cause=cause))
+        self._sink.emit(ReplicaFailed(**self._common_fields(tp), cause=cause))
 
     def segments_deleted(self, log: Log, cause: Cause, segments: list[SegmentInfo]) -> None:
         """Report that segments were deleted by retention."""
         size_bytes = sum(segment.size_bytes for segment in segments)
         self._sink.emit(
             SegmentsDeleted(
-                **self._about(log.topic_partition),
+                **self._common_fields(log.topic_partition),
                 count=len(segments),
                 size_bytes=size_bytes,
                 log_start_offset=log.log_start_offset,
@@ -62,7 +62,7 @@ class LogEvents:
         """Report a completed compaction."""
         self._sink.emit(
             LogCompacted(
-                **self._about(log.topic_partition),
+                **self._common_fields(log.topic_partition),
                 bytes_before=stats.bytes_before,
                 bytes_after=stats.bytes_after,
                 records_dropped=stats.records_dropped,
@@ -73,4 +73,4 @@ class LogEvents:
 
     def uncleanable(self, log: Log, cause: str) -> None:
         """Report that the cleaner marked a log as uncleanable."""
-        self._sink.emit(LogUncleanable(**self._about(log.topic_partition), cause=cause))
+        self._sink.emit(LogUncleanable(**self._common_fields(log.topic_partition), cause=cause))

@@ -187,12 +187,12 @@ class LogManager:
                 log.expire_producers(self.producer_id_expiration_ms)
 
         expire_producers()
-        self._every("checkpoint", checkpoint_interval_ms, initial_delay_ms, write_checkpoints)
-        self._every("start offsets", start_offsets_interval_ms, initial_delay_ms, write_start_offsets)
-        self._every("retention", retention_check_interval_ms, initial_delay_ms, lambda: self.apply_retention(high_watermark))
-        self._every("producers", producers_check_interval_ms, producers_check_interval_ms, expire_producers)
+        self._schedule_periodic("checkpoint", checkpoint_interval_ms, initial_delay_ms, write_checkpoints)
+        self._schedule_periodic("start offsets", start_offsets_interval_ms, initial_delay_ms, write_start_offsets)
+        self._schedule_periodic("retention", retention_check_interval_ms, initial_delay_ms, lambda: self.apply_retention(high_watermark))
+        self._schedule_periodic("producers", producers_check_interval_ms, producers_check_interval_ms, expire_producers)
 
-    def _every(self, name: str, interval_ms: float, first_ms: float, work: Callable[[], object]) -> None:
+    def _schedule_periodic(self, name: str, interval_ms: float, first_ms: float, work: Callable[[], object]) -> None:
         """Run ``work`` periodically. If ``interval_ms`` is not positive, run it only once."""
 
         def run() -> None:

@@ -40,10 +40,10 @@ class NewLogs:
         """Sync a log that is new or was left unsynced by a crash. Appends to the log are blocked until the sync completes."""
         self._gate.shut(log)
         self._unsynced[log] = None
-        self._sync_some()
+        self._start_syncs()
         self.sync_name(log)
 
-    def _sync_some(self) -> None:
+    def _start_syncs(self) -> None:
         if self._is_syncing_some:
             # This method was re-entered, because the storage ran a callback synchronously. The loop in the outer call syncs the remaining
             # logs.
@@ -59,7 +59,7 @@ class NewLogs:
     def _synced(self, log: Log) -> None:
         self._syncing_count -= 1
         self._gate.open(log)
-        self._sync_some()
+        self._start_syncs()
 
     def sync_name(self, log: Log) -> None:
         """Sync the directory entry of a new or renamed log. One sync of the parent log directory makes all previously created entries
@@ -68,9 +68,9 @@ class NewLogs:
         if log.log_dir in self._awaiting_dir_sync:
             self._awaiting_dir_sync[log.log_dir].append(log)
         else:
-            self._sync_names(log.log_dir, [log])
+            self._sync_directory(log.log_dir, [log])
 
-    def _sync_names(self, log_dir: Path, logs: list[Log]) -> None:
+    def _sync_directory(self, log_dir: Path, logs: list[Log]) -> None:
         self._awaiting_dir_sync[log_dir] = []
 
         def synced(error: OSError | None) -> None:
@@ -80,6 +80,6 @@ class NewLogs:
                     log.note_name_synced()
             # A failed sync is not retried here. Each log's next flush syncs the directory again, and reports the error if it persists.
             if later:
-                self._sync_names(log_dir, later)
+                self._sync_directory(log_dir, later)
 
         self._storage.sync_later((), (log_dir,), synced)

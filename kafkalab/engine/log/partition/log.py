@@ -107,7 +107,7 @@ class Log(LogFiles):
         :raises ApiError: with the error to return to the client. Nothing is appended in that case.
         """
         if not client:
-            return self._append_own(data, leader_epoch, transaction_version)
+            return self._append_internal(data, leader_epoch, transaction_version)
         config = self.config
         try:
             header = check_client_batch(data, config, zstd_allowed=zstd_allowed)
@@ -118,7 +118,7 @@ class Log(LogFiles):
         data, header = prepare_client_batch(data, header, config, now_ms, self.topic_partition)
         size = len(data)
         if size > config.segment_bytes:
-            raise self._larger_than_segment(size)
+            raise self._exceeds_segment_error(size)
         has_producer = header.producer_id > NO_PRODUCER_ID
         if has_producer:
             repeated = self.producer_state.check(header, self.topic_partition)
@@ -149,7 +149,7 @@ class Log(LogFiles):
         append_time_ms = now_ms if header.is_log_append_time else -1
         return AppendInfo(first_offset, last_offset, append_time_ms, self.log_start_offset, False, size, header.record_count)
 
-    def _append_own(self, data: bytes, leader_epoch: int, transaction_version: int | None) -> AppendInfo:
+    def _append_internal(self, data: bytes, leader_epoch: int, transaction_version: int | None) -> AppendInfo:
         stamped = bytearray(data)
         next_offset = self.log_end_offset
         for pos, header in iter_headers(data):
@@ -158,7 +158,7 @@ class Log(LogFiles):
             stamp(stamped, pos, next_offset, leader_epoch)
             next_offset += header.last_offset_delta + 1
         data = bytes(stamped)
-        return self._append_stamped(data, iter_headers(data))
+        return self._append_with_offsets(data, iter_headers(data))
 
     def append_as_follower(self, data: bytes | memoryview) -> AppendInfo:
         """Append the leader's batches, keeping their offsets and epochs. A trailing partial batch is ignored.
@@ -166,9 +166,9 @@ class Log(LogFiles):
         :raises ApiError: CORRUPT_MESSAGE for an invalid batch. Nothing is appended.
         :raises UnexpectedOffset: when offsets are not increasing. Nothing is appended.
         """
-        return self._append_stamped(data, check_leader_batches(data, self.log_end_offset, self.topic_partition))
+        return self._append_with_offsets(data, check_leader_batches(data, self.log_end_offset, self.topic_partition))
 
-    def _append_stamped(self, data: bytes | memoryview, batches: Iterable[tuple[int, BatchHeader]]) -> AppendInfo:
+    def _append_with_offsets(self, data: bytes | memoryview, batches: Iterable[tuple[int, BatchHeader]]) -> AppendInfo:
         """Append batches whose offsets are already assigned, using one write per segment.
 
         :param batches: the position in ``data`` and the header of each batch.
@@ -516,7 +516,7 @@ class Log(LogFiles):
             first_base, removed = self._segments[0].base_offset, {segment.base_offset for segment in replaced[1:]}
             self._snapshots.keep(lambda offset: offset >= first_base and offset not in removed)
 
-    def _larger_than_segment(self, size: int) -> ApiError:
+    def _exceeds_segment_error(self, size: int) -> ApiError:
         return ApiError(
             Errors.RECORD_LIST_TOO_LARGE,
             f"Message batch size is {size} bytes in append to partition {self.topic_partition}, "

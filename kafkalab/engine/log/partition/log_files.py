@@ -244,15 +244,15 @@ class LogFiles:
 
         The caller is responsible for syncing the log directory.
         """
-        return self._retire(DELETE_SUFFIX)
+        return self._close_and_rename(DELETE_SUFFIX)
 
     def rename_as_stray(self) -> Path:
         """Like :meth:`rename_for_delete`, but the files are never removed. Used for a stray replica, which belongs to a topic that is not
         in the cluster metadata.
         """
-        return self._retire(STRAY_SUFFIX)
+        return self._close_and_rename(STRAY_SUFFIX)
 
-    def _retire(self, suffix: str) -> Path:
+    def _close_and_rename(self, suffix: str) -> Path:
         self.abandon()
         seed = f"{self.directory}/{self.log_end_offset}/{self._clock.wall_ms()}"
         self._rename(retired_name(self.topic_partition, self.topic_id, seed, suffix))

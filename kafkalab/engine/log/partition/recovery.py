@@ -157,7 +157,7 @@ def _find_end(loaded: LoadedLog, config: LogConfig, *, recovery_point: int, clea
     """Find the log end offset. After a clean shutdown, use the last segment's index. Otherwise validate the batches."""
     segments = loaded.segments
     last = len(segments) - 1
-    end_offset = _end_of_whole_tail(segments[last]) if clean else None
+    end_offset = _end_offset_if_intact(segments[last]) if clean else None
     synced_to = recovery_point
     if clean:
         recovery_point, compacted_to = -1, None
@@ -218,7 +218,7 @@ def _find_epochs(loaded: LoadedLog) -> None:
                     loaded.epochs.assign(header.partition_leader_epoch, header.base_offset)
 
 
-def _end_of_whole_tail(segment: Segment) -> int | None:
+def _end_offset_if_intact(segment: Segment) -> int | None:
     """Return the offset that follows a segment's last batch. Return None if an index is missing or the file ends with an
     incomplete batch.
     """

@@ -86,7 +86,7 @@ def check_client_batch(data: bytes, config: LogConfig, *, zstd_allowed: bool) ->
     """
     size = len(data)
     if size < HEADER_BYTES:
-        raise _not_one_batch()
+        raise _batch_count_error()
     header = read_header(data)
     if header.magic != MAGIC:
         _size_of_batch(data, 0)
@@ -95,7 +95,7 @@ def check_client_batch(data: bytes, config: LogConfig, *, zstd_allowed: bool) ->
         behind = header.size_bytes
         if behind < size and _size_of_batch(data, behind) is None:
             raise TrailingBytes(behind)
-        raise _not_one_batch()
+        raise _batch_count_error()
     if size > config.max_message_bytes:
         raise _too_large(size, config)
     validate(data, 0, header)
@@ -281,7 +281,7 @@ def _level(codec: int, config: LogConfig) -> int | None:
     return None
 
 
-def _not_one_batch() -> ApiError:
+def _batch_count_error() -> ApiError:
     return NotOneBatch(Errors.INVALID_RECORD, "Produce requests must have exactly one record batch per partition")
 
 

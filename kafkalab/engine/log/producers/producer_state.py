@@ -91,7 +91,7 @@ class ProducerState:
         if entry is None:
             # Accept any sequence number from an unknown producer. Its state may have expired, or been deleted along with its records.
             if is_transactional:
-                self._check_begin(header, None, where)
+                self._check_transaction_start(header, None, where)
             return None
         first_sequence = header.base_sequence
         if header.producer_epoch == entry.epoch:
@@ -100,7 +100,7 @@ class ProducerState:
                 if batch.first_sequence == first_sequence and batch.last_sequence == last_sequence:
                     return batch
             if is_transactional and entry.transaction_first_offset < 0:
-                self._check_begin(header, entry, where)
+                self._check_transaction_start(header, entry, where)
             if entry.epoch == NO_EPOCH:
                 return None
             expected_after = entry.last_sequence
@@ -114,7 +114,7 @@ class ProducerState:
             raise _fenced(header.producer_id, header.producer_epoch, entry, where)
         else:
             if is_transactional:
-                self._check_begin(header, entry, where)
+                self._check_transaction_start(header, entry, where)
             if first_sequence != 0 and entry.epoch != NO_EPOCH:
                 raise ApiError(
                     Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
@@ -127,7 +127,7 @@ class ProducerState:
             )
         return None
 
-    def _check_begin(self, header: BatchHeader, entry: ProducerEntry | None, where: object) -> None:
+    def _check_transaction_start(self, header: BatchHeader, entry: ProducerEntry | None, where: object) -> None:
         verification = self._verifications.get(header.producer_id)
         check_verified(verification, where)
         assert verification is not None

@@ -274,11 +274,11 @@ class Segment:
 
     def position_before(self, timestamp: int) -> int:
         """Return a file position such that all records before it are older than ``timestamp``."""
-        if not self._is_time_index_right(timestamp):
+        if not self._is_time_index_entry_valid(timestamp):
             self.repair_indexes()
         return self.index.lookup(self.time_index.lookup(timestamp))
 
-    def _is_time_index_right(self, timestamp: int) -> bool:
+    def _is_time_index_entry_valid(self, timestamp: int) -> bool:
         """Whether the time index entry used to look up ``timestamp`` matches the batch that it points to."""
         older, relative = self.time_index.entry_before(timestamp)
         if relative < 0:
@@ -329,7 +329,9 @@ class Segment:
             return self._lasts[bisect_left(starts, position) - 1] + 1
         indexed, start = self.index.floor_entry(position - 1)
         offset = self.base_offset
-        for at, header in self.headers(start if start and self._is_batch(start, indexed) else 0, chunk_bytes=_SEARCH_BYTES):
+        for at, header in self.headers(
+            start if start and self._index_entry_matches_batch(start, indexed) else 0, chunk_bytes=_SEARCH_BYTES
+        ):
             offset = header.next_offset
             if at + header.size_bytes >= position:
                 break
@@ -343,7 +345,7 @@ class Segment:
                 return starts[at]
             return starts[at + 1] if at + 1 < len(starts) else self.size
         indexed, boundary = self.index.floor_entry(limit)
-        if boundary > start and self._is_batch(boundary, indexed):
+        if boundary > start and self._index_entry_matches_batch(boundary, indexed):
             return boundary
         boundary = start
         for position, header in self.headers(start, chunk_bytes=_SEARCH_BYTES):
@@ -355,7 +357,7 @@ class Segment:
                 break
         return boundary
 
-    def _is_batch(self, position: int, indexed: int) -> bool:
+    def _index_entry_matches_batch(self, position: int, indexed: int) -> bool:
         """Check that an offset index entry matches the batch that it points to. A corrupt entry could make every fetch return a partial
         batch, and the consumer would never advance.
         """

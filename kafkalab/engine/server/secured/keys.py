@@ -48,13 +48,13 @@ class ListenerKeys:
             assert entry is not None, "a server's context has a key"
             if client is not None:
                 _try_handshake(client, server)
-            server.sni_callback = self._note_host
+            server.sni_callback = self._record_host
             self.server = server
             self.certificate = OwnCertificate(entry.chain, (self.endpoint.advertised or self.endpoint.local_address)[0])
         if client is not None:
             self.client = client
 
-    def _note_host(self, session: object, host: str | None, context: object) -> None:
+    def _record_host(self, session: object, host: str | None, context: object) -> None:
         self.asked_hosts[session] = host
 
 

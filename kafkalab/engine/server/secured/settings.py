@@ -36,8 +36,8 @@ class ListenerSettings:
     def resolved(self, mechanism: str = "") -> BrokerConfig:
         """The static configs that apply to the listener or one of its mechanisms, without their prefixes."""
         given = self._config.overrides
-        own = _below(given, self._prefix) | _below(given, f"{self._prefix}{mechanism.lower()}.")
-        config = BrokerConfig(_below(given, "") | own)
+        own = _with_prefix_removed(given, self._prefix) | _with_prefix_removed(given, f"{self._prefix}{mechanism.lower()}.")
+        config = BrokerConfig(_with_prefix_removed(given, "") | own)
         for key in _PLUGINS:
             if (plugin := config.get_string(key)) and not plugin.startswith(_KAFKAS_CLASSES):
                 raise ConfigError(key, plugin, f"{key} is {plugin}, but KafkaLab cannot run Java classes. Remove this config")
@@ -49,7 +49,7 @@ class ListenerSettings:
         if self.protocol.has_sasl and self._prefix + _CLIENT_AUTH not in self._config.overrides:
             # On a SASL_SSL listener, ssl.client.auth takes effect only if it is set with the listener prefix (KIP-684).
             settings.pop(_CLIENT_AUTH, None)
-        dynamic = _below(self._config.dynamic, self._prefix)
+        dynamic = _with_prefix_removed(self._config.dynamic, self._prefix)
         return settings | {key: value for key, value in dynamic.items() if key.startswith(_OF_STORES)}
 
     def named_in(self, error: ConfigError) -> ConfigError:
@@ -107,5 +107,5 @@ class ListenerSettings:
         return {}, key
 
 
-def _below(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
+def _with_prefix_removed(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
     return {key[len(prefix) :]: value for key, value in settings.items() if key.startswith(prefix) and key[len(prefix) :] in BROKER_CONFIGS}

@@ -96,7 +96,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         has_ended = False
         try:
             if not self.is_established:
-                self._shake_hands(data)
+                self._do_handshake(data)
             while self._incoming.pending and not has_ended:
                 pieces.append(self.session.read(RECORD_BYTES_MAX))
                 has_ended = not pieces[-1]
@@ -115,7 +115,7 @@ class TlsLayer(asyncio.Transport, asyncio.Protocol):
         if has_ended:
             self.close()
 
-    def _shake_hands(self, data: bytes) -> None:
+    def _do_handshake(self, data: bytes) -> None:
         self.first_bytes = (self.first_bytes + data)[:FIRST_BYTES_KEPT]
         self.session.do_handshake()
         self.is_established = True

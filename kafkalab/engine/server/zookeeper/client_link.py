@@ -18,7 +18,7 @@ from kafkalab.engine.zookeeper.ensemble.client import ServerSocket, ZooKeeperCli
 log = logging.getLogger(__name__)
 
 
-class _DialledServer(LinkedConnection):
+class _ServerConnection(LinkedConnection):
     """A :class:`~kafkalab.engine.zookeeper.ensemble.client.ServerSocket` that combines all writes in an event loop iteration into one
     socket write.
     """
@@ -83,11 +83,11 @@ class ZooKeeperDialler:
     def __init__(self, links: NodeLinks, servers: Mapping[int, Address]) -> None:
         self._links = links
         self._parties = {address: node_id for node_id, address in servers.items()}
-        self._latest: _DialledServer | None = None
+        self._latest: _ServerConnection | None = None
 
     def dial(self, address: Address, on_data: Callable[[bytes], None], on_end: Callable[[], None]) -> ServerSocket:
         """See :data:`~kafkalab.engine.zookeeper.ensemble.client.DialServer`."""
-        self._latest = _DialledServer(self._links, self._parties.get(address, CLIENTS), address, on_data, on_end)
+        self._latest = _ServerConnection(self._links, self._parties.get(address, CLIENTS), address, on_data, on_end)
         return self._latest
 
     @property

@@ -104,7 +104,7 @@ class MigratingMembership(ZooKeeperMembership):
 
     def start(self) -> None:
         super().start()
-        self._end_if_directory_failed()
+        self._halt_if_directory_failed()
 
     def _registered(self) -> None:
         super()._registered()
@@ -115,9 +115,9 @@ class MigratingMembership(ZooKeeperMembership):
 
     def directories_changed(self) -> None:
         super().directories_changed()
-        self._end_if_directory_failed()
+        self._halt_if_directory_failed()
 
-    def _end_if_directory_failed(self) -> None:
+    def _halt_if_directory_failed(self) -> None:
         """Terminate the broker if a log directory fails during the migration, as Kafka does.
 
         The KRaft quorum does not know which replicas were in that directory. If the broker kept running, it would remain the leader of

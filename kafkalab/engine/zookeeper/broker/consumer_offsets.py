@@ -48,7 +48,7 @@ class ZnodeOffsets:
         _for_each(
             sorted(partitions),
             lambda partition, on_reply: self._client.get(_path(group, partition), on_reply),
-            lambda replies: done({partition: _offset_in(reply) for partition, reply in replies.items()}),
+            lambda replies: done({partition: _parse_offset(reply) for partition, reply in replies.items()}),
         )
 
     def _write(self, path: str, data: bytes, done: OnReply) -> None:
@@ -74,7 +74,7 @@ def _path(group: str, partition: TopicPartition) -> str:
     return f"{paths.CONSUMERS}/{group}/offsets/{partition.topic}/{partition.partition}"
 
 
-def _offset_in(reply: ZkReply) -> tuple[Errors, int]:
+def _parse_offset(reply: ZkReply) -> tuple[Errors, int]:
     if reply.error == ZkCode.NO_NODE:
         return Errors.UNKNOWN_TOPIC_OR_PARTITION, -1
     match = _OFFSET.fullmatch(reply.data or b"")

@@ -131,7 +131,7 @@ class ControllerElection:
                 self.loader.add_publisher(publisher)
             self._client.add_listener(self._session_changed)
         self._pusher = pusher
-        self._look()
+        self._read_controller()
 
     def close(self) -> None:
         """Called when the node stops. ZooKeeper deletes ``/controller`` when the owning session ends."""
@@ -145,16 +145,16 @@ class ControllerElection:
     def _session_changed(self, change: SessionChange) -> None:
         if change is SessionChange.EXPIRED and self._pusher is not None:
             self._retry.cancel()
-            self._note_controller(-1, liveness.SESSION_ENDED)
+            self._set_controller(-1, liveness.SESSION_ENDED)
 
-    def _fired(self, event: WatchEvent) -> None:
+    def _on_watch_event(self, event: WatchEvent) -> None:
         if event.type == WatchEventType.DELETED and self._pusher is not None:
-            self._note_controller(-1, translatable("the /controller znode was deleted"))
+            self._set_controller(-1, translatable("the /controller znode was deleted"))
             self._is_racing = True
             self._tell("vacant")
-        self._look()
+        self._read_controller()
 
-    def _look(self) -> None:
+    def _read_controller(self) -> None:
         """Read the current controller and its epoch from ZooKeeper.
 
         The epoch is read before ``/controller``. If the second read shows that this broker owns ``/controller``, the epoch cannot belong to
@@ -166,48 +166,48 @@ class ControllerElection:
 
         def decide(controller: ZkReply) -> None:
             if look is self._latest_look and self._pusher is not None and controller.error != ZkCode.SESSION_EXPIRED:
-                self._decide(replies[0], controller)
+                self._on_controller_read(replies[0], controller)
 
         replies: list[ZkReply] = []
-        self._client.exists(paths.CONTROLLER, None, self._fired)
+        self._client.exists(paths.CONTROLLER, None, self._on_watch_event)
         self._client.get(paths.CONTROLLER_EPOCH, replies.append)
         self._client.get(paths.CONTROLLER, decide)
 
-    def _decide(self, epoch: ZkReply, controller: ZkReply) -> None:
+    def _on_controller_read(self, epoch: ZkReply, controller: ZkReply) -> None:
         # Each election increments both the stored epoch and the znode's version. Use the higher of the two, in case the stored epoch was
         # overwritten.
         stored = 0 if epoch.stat is None else max(values.controller_epoch_of(epoch.data) or 0, epoch.stat.version)
         self.controller_epoch = max(self.controller_epoch, stored)
         if controller.error == ZkCode.NO_NODE:
-            self._note_controller(-1, translatable("the /controller znode was deleted"))
+            self._set_controller(-1, translatable("the /controller znode was deleted"))
             if self.yields_to_quorum:
-                self._client.exists(paths.MIGRATION, partial(self._race_unless_claimed, self._latest_look, epoch), self._migration_changed)
+                self._client.exists(paths.MIGRATION, partial(self._elect_unless_claimed, self._latest_look, epoch), self._migration_changed)
             else:
-                self._race(epoch)
+                self._elect(epoch)
         elif controller.stat is None or controller.stat.ephemeral_owner != self._client.session_id:
             winner_id, kraft_epoch = values.controller_of(controller.data) or (-1, -1)
             # After a restart, /controller can still contain this broker's id until its previous session expires. Treat that as having no
             # controller.
-            self._note_controller(-1 if winner_id == self._node_id else winner_id, translatable("another node owns the /controller znode"))
+            self._set_controller(-1 if winner_id == self._node_id else winner_id, translatable("another node owns the /controller znode"))
             self._predecessor_id = winner_id if kraft_epoch < 0 else -1
             if self._is_racing:
                 self._is_racing = False
                 self._tell("lost", winner_id=winner_id)
         elif epoch.stat is None or epoch.stat.mzxid != controller.stat.czxid:
-            self._note_controller(-1, translatable("the /controller_epoch znode was changed"))
+            self._set_controller(-1, translatable("the /controller_epoch znode was changed"))
             fence = [] if epoch.stat is None else [ZkRequest(OpCode.CHECK, paths.CONTROLLER_EPOCH, version=epoch.stat.version)]
-            self._client.multi([*fence, ZkRequest(OpCode.DELETE, paths.CONTROLLER)], self._raced)
+            self._client.multi([*fence, ZkRequest(OpCode.DELETE, paths.CONTROLLER)], self._on_election_reply)
         elif self._term is None:
-            self._take_over(epoch.stat.version)
+            self._become_controller(epoch.stat.version)
 
-    def _race_unless_claimed(self, look: object, epoch: ZkReply, migration: ZkReply) -> None:
+    def _elect_unless_claimed(self, look: object, epoch: ZkReply, migration: ZkReply) -> None:
         if look is self._latest_look and self._pusher is not None and migration.error == ZkCode.NO_NODE:
-            self._race(epoch)
+            self._elect(epoch)
 
     def _migration_changed(self, _event: WatchEvent) -> None:
-        self._look()
+        self._read_controller()
 
-    def _race(self, epoch: ZkReply) -> None:
+    def _elect(self, epoch: ZkReply) -> None:
         self._is_racing = True
         value = values.controller_value(self._node_id, self._clock.wall_ms())
         operations = [ZkRequest(OpCode.CREATE, paths.CONTROLLER, value, flags=EPHEMERAL)]
@@ -215,23 +215,23 @@ class ControllerElection:
             operations.append(ZkRequest(OpCode.CREATE, paths.CONTROLLER_EPOCH, b"0"))
         version = 0 if epoch.stat is None else epoch.stat.version
         operations.append(ZkRequest(OpCode.SET_DATA, paths.CONTROLLER_EPOCH, b"%d" % (self.controller_epoch + 1), version))
-        self._client.multi(operations, self._raced)
+        self._client.multi(operations, self._on_election_reply)
 
-    def _raced(self, reply: ZkReply) -> None:
+    def _on_election_reply(self, reply: ZkReply) -> None:
         """Handle the reply to this broker's attempt to become the controller. Regardless of the outcome, the znodes are reread to determine
         the winner.
         """
         if reply.failure in (ZkCode.OK, *_LOST_RACE):
-            self._look()
+            self._read_controller()
         elif reply.failure != ZkCode.SESSION_EXPIRED:
-            self._look_again()
+            self._schedule_reread()
 
-    def _look_again(self) -> None:
+    def _schedule_reread(self) -> None:
         delay_ms = max(0.0, self._retried_ms + RETRY_MS - self._clock.now_ms())
         self._retried_ms = self._clock.now_ms() + delay_ms
-        self._retry.set(delay_ms, self._look)
+        self._retry.set(delay_ms, self._read_controller)
 
-    def _note_controller(self, controller_id: int, cause: str = "") -> None:
+    def _set_controller(self, controller_id: int, cause: str = "") -> None:
         """Record the current controller. If this broker was the controller, ``cause`` is its reason for resigning."""
         self.store.leader_id = controller_id
         if self._is_elected and controller_id != self._node_id:
@@ -242,12 +242,12 @@ class ControllerElection:
 
     # --- the winner ----------------------------------------------------------------------------
 
-    def _take_over(self, epoch_version: int) -> None:
+    def _become_controller(self, epoch_version: int) -> None:
         term = self._term = object()
         is_first = not self._is_elected
         if is_first:
             self._is_elected, self._is_racing, self._has_pushed = True, False, False
-            self._note_controller(self._node_id)
+            self._set_controller(self._node_id)
             self._tell("won")
         self._outside.listen()
         read_tree(self._client, paths.METADATA_ROOTS, partial(self._activate, term, epoch_version), is_quick=is_first)
@@ -277,7 +277,7 @@ class ControllerElection:
     def _write_failed(self, failure: str) -> None:
         log.info("broker %d is reloading its state from ZooKeeper because a controller write to %s failed", self._node_id, failure)
         self._stop_controller()
-        self._look_again()
+        self._schedule_reread()
 
     def _stop_controller(self) -> None:
         self._term = None

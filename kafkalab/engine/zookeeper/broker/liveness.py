@@ -121,7 +121,7 @@ def _plan_registration(controller: QuorumController, record: RegisterBrokerRecor
     broker = controller.image.brokers.get(record.broker_id)
     if broker is None or broker.broker_epoch != record.broker_epoch:
         replicas = sorted(controller.image.replicas_of(record.broker_id))
-        return Plan(records=[record, *_marked(controller, record.broker_id, replicas, is_offline=False)])
+        return Plan(records=[record, *_replica_state_changes(controller, record.broker_id, replicas, is_offline=False)])
     if (broker.listeners, broker.rack) == ({point.name: (point.host, point.port) for point in record.end_points}, record.rack):
         return Plan()
     return Plan(records=[replace(record, fenced=broker.fenced, in_controlled_shutdown=broker.in_controlled_shutdown)])
@@ -139,14 +139,16 @@ def plan_replicas(
 
     This information is not stored in ZooKeeper, so each new controller has to collect it again.
     """
-    lost = _marked(controller, broker_id, offline, is_offline=True)
+    lost = _replica_state_changes(controller, broker_id, offline, is_offline=True)
     cause = (
         translatable("broker {broker_id} lost a log directory") if lost else translatable("a replica on broker {broker_id} is back online")
     )
-    return Plan(records=[*lost, *_marked(controller, broker_id, online, is_offline=False)], cause=cause.format(broker_id=broker_id))
+    return Plan(
+        records=[*lost, *_replica_state_changes(controller, broker_id, online, is_offline=False)], cause=cause.format(broker_id=broker_id)
+    )
 
 
-def _marked(
+def _replica_state_changes(
     controller: QuorumController, broker_id: int, replicas: Sequence[TopicIdPartition], *, is_offline: bool
 ) -> list[PartitionChangeRecord]:
     records = []

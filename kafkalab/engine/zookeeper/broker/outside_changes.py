@@ -63,7 +63,7 @@ class OutsideChanges:
         self._controller = controller
         self._image = controller.image
         self._on_log_dir_event = on_log_dir_event
-        self._feed = ChangeFeed(client, clock, self._look_at, purges=True)
+        self._feed = ChangeFeed(client, clock, self._enqueue_paths, purges=True)
         self._writer: ZnodeWriter | None = None
         self._queued: dict[str, None] = {}
         self._watched_topics: set[str] = set()
@@ -78,7 +78,7 @@ class OutsideChanges:
     def start(self, writer: ZnodeWriter) -> None:
         """Start handling changes. Called when the controller becomes active."""
         queued, self._queued, self._writer = self._queued, {}, writer
-        self._look_at(queued)
+        self._enqueue_paths(queued)
 
     def stop(self) -> None:
         self._feed.stop()
@@ -90,15 +90,15 @@ class OutsideChanges:
         """
         is_requested = self._writer is not None and paths.REASSIGN_PARTITIONS in self._writer.tree.znodes
         if is_requested and (delta.deleted_topics or any(old and old.is_reassigning for old in delta.changed_partitions.values())):
-            self._look_at([paths.REASSIGN_PARTITIONS])
+            self._enqueue_paths([paths.REASSIGN_PARTITIONS])
 
-    def _fired(self, event: WatchEvent) -> None:
+    def _on_watch_event(self, event: WatchEvent) -> None:
         folder, _, name = event.path.rpartition("/")
         if folder == paths.TOPICS:
             self._watched_topics.discard(name)
-        self._look_at([folder if folder in (paths.TOPICS, paths.BROKER_IDS) else event.path])
+        self._enqueue_paths([folder if folder in (paths.TOPICS, paths.BROKER_IDS) else event.path])
 
-    def _look_at(self, changed: Iterable[str]) -> None:
+    def _enqueue_paths(self, changed: Iterable[str]) -> None:
         for path in changed:
             if path not in self._queued:
                 self._queued[path] = None
@@ -114,7 +114,7 @@ class OutsideChanges:
     def _read(self, writer: ZnodeWriter, path: str, names: list[str], done: Callable[[], None]) -> None:
         del self._queued[path]
         if path in _WATCHED:
-            self._client.exists(path, None, self._fired)
+            self._client.exists(path, None, self._on_watch_event)
         if path == paths.TOPICS:
             self._read_topics(writer, names, done)
             return
@@ -126,13 +126,13 @@ class OutsideChanges:
         def read_children(children: list[str]) -> None:
             for name in children:
                 if path == paths.BROKER_IDS:
-                    reading.znode(f"{path}/{name}", self._fired)
+                    reading.znode(f"{path}/{name}", self._on_watch_event)
                 else:
                     reading.subtree(f"{path}/{name}")
 
         writer.tree.remove(path)
         reading.znode(path)
-        reading.folder(path, read_children, self._fired)
+        reading.folder(path, read_children, self._on_watch_event)
 
     def _read_topics(self, writer: ZnodeWriter, names: list[str], done: Callable[[], None]) -> None:
         tree = writer.tree
@@ -141,7 +141,7 @@ class OutsideChanges:
             names.extend(sorted({*children, *tree.children(paths.TOPICS)} - self._watched_topics))
             self._watched_topics.update(children)
             for name in names:
-                first.znode(paths.topic(name), self._fired)
+                first.znode(paths.topic(name), self._on_watch_event)
 
         def read_differing() -> None:
             self._watched_topics -= {name for name in names if paths.topic(name) not in tree.znodes}
@@ -154,7 +154,7 @@ class OutsideChanges:
                 second.znode(paths.topic_config(name))
 
         first = TreeReading(self._client, tree, read_differing)
-        first.folder(paths.TOPICS, read_unwatched, self._fired)
+        first.folder(paths.TOPICS, read_unwatched, self._on_watch_event)
 
     def _differs(self, writer: ZnodeWriter, name: str) -> bool:
         topic = self._image.topic(name)

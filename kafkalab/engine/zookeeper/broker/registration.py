@@ -127,9 +127,9 @@ class ZnodeRegistration:
             self._on_failed(text.format(cluster_id=self._cluster_id, other=cluster_id))
 
     def _look(self, _event: WatchEvent | None = None) -> None:
-        self._client.exists(self._path, self._found, self._look)
+        self._client.exists(self._path, self._on_exists_reply, self._look)
 
-    def _found(self, reply: ZkReply) -> None:
+    def _on_exists_reply(self, reply: ZkReply) -> None:
         if reply.error == ZkCode.NO_NODE:
             rack = self._config.get_string("broker.rack") or None
             self._client.create(self._path, broker_value(self._endpoints, rack, self._clock.wall_ms()), self._created, flags=EPHEMERAL)
@@ -154,7 +154,7 @@ class ZnodeRegistration:
         elif reply.stat is None:
             self._refused(reply)
         else:
-            self._found(reply)
+            self._on_exists_reply(reply)
 
     def _refused(self, reply: ZkReply) -> None:
         if reply.error != ZkCode.SESSION_EXPIRED:

@@ -17,7 +17,7 @@ from kafkalab.engine.common.time import Alarm
 from kafkalab.engine.protocol.apis import ONLY_ON_ZOOKEEPER, TO_ELECTED_BROKER, ApiKey, served_on_zookeeper
 
 _OF_BROKERS: Final = frozenset(TO_ELECTED_BROKER) - {ApiKey.CONTROLLED_SHUTDOWN}
-_OF_CLIENTS: Final = frozenset(
+_DIRECT_CLIENT_APIS: Final = frozenset(
     {
         ApiKey.CREATE_TOPICS,
         ApiKey.DELETE_TOPICS,
@@ -31,7 +31,7 @@ _OF_CLIENTS: Final = frozenset(
 
 All other requests that change metadata are forwarded to the controller in an Envelope request.
 """
-_FROM_ZNODES: Final = frozenset(
+_ZNODE_BACKED_APIS: Final = frozenset(
     {ApiKey.DESCRIBE_CONFIGS, ApiKey.DESCRIBE_CLIENT_QUOTAS, ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS, ApiKey.DESCRIBE_ACLS}
 )
 """The APIs that are handled only after this broker has caught up with ZooKeeper.
@@ -83,7 +83,7 @@ class ElectedBrokerRouter(Router):
         self._specs.update({int(spec.key): spec for spec in specs})
         handlers = handlers_of(controller)
         for_controller = [spec for spec in specs if spec.on_controller and (spec.forwarded or spec.key in _OF_BROKERS)]
-        guarded = {spec.key: (partial(_if_elected, handlers[spec.key][0]), handlers[spec.key][1]) for spec in for_controller}
+        guarded = {spec.key: (partial(_if_active_controller, handlers[spec.key][0]), handlers[spec.key][1]) for spec in for_controller}
         self._controller = controller.router = Router(controller, guarded, for_controller, **own)
         self._forwards_all = forwards_all
         self._when_pushed = when_pushed
@@ -109,16 +109,16 @@ class ElectedBrokerRouter(Router):
             note_peer(ctx)
         if key in _OF_BROKERS:
             self._controller.run(ctx)
-        elif key in _OF_CLIENTS and not self._forwards_all():
+        elif key in _DIRECT_CLIENT_APIS and not self._forwards_all():
             # Delay the response until the change has propagated. After creating a topic, a client expects every broker to know about it.
-            ctx.channel = _WaitingChannel(ctx.channel, partial(self._after, self._when_pushed))
+            ctx.channel = _WaitingChannel(ctx.channel, partial(self._run_after_or_timeout, self._when_pushed))
             self._controller.run(ctx)
-        elif key in _FROM_ZNODES:
-            self._after(self._when_settings_read, partial(super()._handle, ctx))
+        elif key in _ZNODE_BACKED_APIS:
+            self._run_after_or_timeout(self._when_settings_read, partial(super()._handle, ctx))
         else:
             super()._handle(ctx)
 
-    def _after(self, wait: Wait, action: Callable[[], None]) -> None:
+    def _run_after_or_timeout(self, wait: Wait, action: Callable[[], None]) -> None:
         patience = Alarm(self._clock)
 
         def go_on() -> None:
@@ -140,7 +140,7 @@ class _WaitingChannel:
         self._wait(partial(self._channel.send_response, ctx, body))
 
 
-def _if_elected(handle: Handler, services: ControllerServices, ctx: RequestContext, request: Any) -> Any:
+def _if_active_controller(handle: Handler, services: ControllerServices, ctx: RequestContext, request: Any) -> Any:
     """Run the handler only if this broker is the active controller.
 
     This check comes before authorization, because an inactive controller has an outdated copy of the ACLs.

@@ -21,7 +21,7 @@ from kafkalab.engine.zookeeper.znodes.writer import ZnodeWriter
 
 
 @dataclass(frozen=True, slots=True)
-class _ReadState:
+class _LoadedState:
     """The state read from ZooKeeper, as a :class:`~kafkalab.engine.raft.listener.CommittedSnapshot`."""
 
     records: Sequence[MetadataRecord]
@@ -62,7 +62,7 @@ class ZooKeeperStore:
         image = self._loader.image
         # Clear the image first, because loading a snapshot cannot remove partitions from an existing topic.
         for state in ((), records):
-            for _ in self._loader.handle_snapshot(_ReadState(state, image.offset + len(state) + 2, epoch, self._clock.wall_ms())):
+            for _ in self._loader.handle_snapshot(_LoadedState(state, image.offset + len(state) + 2, epoch, self._clock.wall_ms())):
                 pass
         self._appended, self.writer = image.copy(), writer
         writer.sync(image)

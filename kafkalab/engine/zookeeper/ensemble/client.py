@@ -185,7 +185,7 @@ class ZooKeeperClient:
     def abort(self) -> None:
         """Drop the connection without closing the session, as if the process had been killed. No callbacks are invoked afterwards."""
         self._is_closed = True
-        self._hang_up()
+        self._close_socket()
         self._sent.clear()
         self._unsent.clear()
 
@@ -232,20 +232,20 @@ class ZooKeeperClient:
         """Send a multi request, or any request that operates on a path."""
         if self._is_closed:
             return
-        call = _Call(self._rooted(request if watch is None else request._replace(watch=True)), done, watch)
+        call = _Call(self._prepend_chroot(request if watch is None else request._replace(watch=True)), done, watch)
         if self.is_connected:
             self._send(call)
         else:
             self._unsent.append(call)
 
-    def _rooted(self, request: ZkRequest) -> ZkRequest:
+    def _prepend_chroot(self, request: ZkRequest) -> ZkRequest:
         if not self.chroot:
             return request
         path = self.chroot + request.path if request.path != "/" else self.chroot
-        return request._replace(path=path, operations=tuple(map(self._rooted, request.operations)))
+        return request._replace(path=path, operations=tuple(map(self._prepend_chroot, request.operations)))
 
-    def _unrooted(self, reply: ZkReply) -> ZkReply:
-        return reply._replace(path=reply.path and self._relative(reply.path), results=tuple(map(self._unrooted, reply.results)))
+    def _strip_chroot(self, reply: ZkReply) -> ZkReply:
+        return reply._replace(path=reply.path and self._relative(reply.path), results=tuple(map(self._strip_chroot, reply.results)))
 
     def _relative(self, path: str) -> str:
         return path.removeprefix(self.chroot) or "/"
@@ -291,11 +291,11 @@ class ZooKeeperClient:
             self._sent.popleft()
             self._last_zxid = max(self._last_zxid, zxid)
             if call.watch is not None:
-                self._note_watch(call.request, reply.error, call.watch)
+                self._register_watch(call.request, reply.error, call.watch)
             if call.done is not None:
-                call.done(self._unrooted(reply) if self.chroot else reply)
+                call.done(self._strip_chroot(reply) if self.chroot else reply)
 
-    def _note_watch(self, request: ZkRequest, error: int, watch: OnWatch) -> None:
+    def _register_watch(self, request: ZkRequest, error: int, watch: OnWatch) -> None:
         if error and (error, request.op) != (ZkCode.NO_NODE, OpCode.EXISTS):
             return
         kind = "exist_watches" if error else "data_watches" if request.op in (OpCode.EXISTS, OpCode.GET_DATA) else "child_watches"
@@ -354,7 +354,7 @@ class ZooKeeperClient:
         self._socket.write(wire.encode_request(wire.PING_XID, ZkRequest(OpCode.PING)))
         self._alarm.set(self.session_timeout_ms / 3, self._ping)
 
-    def _hang_up(self) -> None:
+    def _close_socket(self) -> None:
         self._alarm.cancel()
         socket, self._socket, self.is_connected = self._socket, None, False
         if socket is not None:
@@ -362,7 +362,7 @@ class ZooKeeperClient:
 
     def _disconnect(self) -> None:
         was_connected = self.is_connected
-        self._hang_up()
+        self._close_socket()
         self._servers.append(self._servers.pop(0))
         self._failures += 1
         self._alarm.set(min(RETRY_MAX_MS, RETRY_FIRST_MS + self._failures), self.start)

@@ -65,7 +65,7 @@ BOOTSTRAP_RECORDS: Final = (
 """The bootstrap records for a quorum that is created for a migration."""
 RETRY_MS: Final = 200.0
 MENDING_POLL_MS: Final = 1_000.0
-_MAY_NOT_FIT: Final = (AccessControlEntryRecord, ClientQuotaRecord, ConfigRecord, DelegationTokenRecord, PartitionRecord)
+_CHECKED_RECORD_TYPES: Final = (AccessControlEntryRecord, ClientQuotaRecord, ConfigRecord, DelegationTokenRecord, PartitionRecord)
 """The metadata record types that must be checked against ZooKeeper's limits, because they contain client-supplied names and data of
 arbitrary size.
 
@@ -161,7 +161,7 @@ class MigrationDriver:
 
     def _check(self, records: Sequence[MetadataRecord]) -> None:
         """Reject any change that ZooKeeper cannot store, because such a change would be lost in a rollback."""
-        if self._image.zk_migration_state == IN_MIGRATION and any(isinstance(record, _MAY_NOT_FIT) for record in records):
+        if self._image.zk_migration_state == IN_MIGRATION and any(isinstance(record, _CHECKED_RECORD_TYPES) for record in records):
             image, delta = self._image.copy(), MetadataDelta()
             for record in records:
                 image.replay(record, delta)
@@ -171,7 +171,7 @@ class MigrationDriver:
 
     def _session_changed(self, change: SessionChange) -> None:
         if change is SessionChange.EXPIRED and self.state not in (DriverState.INACTIVE, DriverState.HANDED_BACK):
-            self._begin_again("its ZooKeeper session has expired")
+            self._restart_attempt("its ZooKeeper session has expired")
 
     # --- attempts ----------------------------------------------------------------------------------
 
@@ -187,9 +187,9 @@ class MigrationDriver:
             self._enter(DriverState.WAIT_FOR_CONTROLLER_QUORUM, missing)
         else:
             self._enter(DriverState.WAIT_FOR_BROKERS, self._awaited if self.state is DriverState.WAIT_FOR_BROKERS else ())
-            self._look_for_brokers()
+            self._check_readiness()
 
-    def _begin_again(self, why: str) -> None:
+    def _restart_attempt(self, why: str) -> None:
         log.info("controller %d is restarting its migration steps: %s", self._controller.node_id, why)
         self._end_attempt()
         if self.state is not DriverState.WAIT_FOR_CONTROLLER_QUORUM and self.state is not DriverState.WAIT_FOR_BROKERS:
@@ -203,7 +203,7 @@ class MigrationDriver:
             self._writer.close()
         self._writer, self._is_writing, self._written_at = None, False, -1
 
-    def _in_attempt(self, callback: Callable[_Arguments, None]) -> Callable[_Arguments, None]:
+    def _bind_to_attempt(self, callback: Callable[_Arguments, None]) -> Callable[_Arguments, None]:
         attempt = self._attempt
 
         def call(*args: _Arguments.args, **kwargs: _Arguments.kwargs) -> None:
@@ -214,7 +214,7 @@ class MigrationDriver:
 
     # --- before the copy ---------------------------------------------------------------------------
 
-    def _look_for_brokers(self) -> None:
+    def _check_readiness(self) -> None:
         """Check whether the brokers and topics are ready for the migration.
 
         Every broker that is alive or hosts a replica must have registered with the KRaft quorum. After the quorum takes over, it cannot
@@ -258,7 +258,7 @@ class MigrationDriver:
             if unreadable:
                 self._retry.set(MENDING_POLL_MS, self._begin)
 
-        reading = TreeReading(self._client, tree, self._in_attempt(decide))
+        reading = TreeReading(self._client, tree, self._bind_to_attempt(decide))
         reading.znode(paths.CONTROLLER)
         reading.folder(paths.BROKER_IDS, read_brokers, self._brokers_changed)
 
@@ -270,22 +270,22 @@ class MigrationDriver:
         self._enter(DriverState.BECOME_CONTROLLER)
         # Sync first, because the connected ZooKeeper server may lag behind the leader.
         self._client.sync(paths.CONTROLLER)
-        read_tree(self._client, CLAIMED_PATHS, self._in_attempt(self._claim))
+        read_tree(self._client, CLAIMED_PATHS, self._bind_to_attempt(self._claim))
 
     def _claim(self, tree: CopiedTree) -> None:
         if self._hands_back and not is_claimed(tree):
             self._enter(DriverState.HANDED_BACK)
         elif claiming_epoch(tree) > self._epoch:
-            self._begin_again(f"/controller has a newer quorum epoch, {claiming_epoch(tree)}")
+            self._restart_attempt(f"/controller has a newer quorum epoch, {claiming_epoch(tree)}")
         else:
             held = claim(tree, self._controller.node_id, self._epoch, self._clock.wall_ms())
-            self._client.multi(held.operations, self._in_attempt(partial(self._claimed, held)))
+            self._client.multi(held.operations, self._bind_to_attempt(partial(self._claimed, held)))
 
     def _claimed(self, held: ControllerClaim, reply: ZkReply) -> None:
         if code := reply.failure:
-            self._begin_again(f"claiming /controller failed with error {code}")
+            self._restart_attempt(f"claiming /controller failed with error {code}")
             return
-        lost = self._in_attempt(self._begin_again)
+        lost = self._bind_to_attempt(self._restart_attempt)
         self._client.exists(paths.CONTROLLER, None, lambda _event: lost("/controller has changed"))
         if not self._controller.awaits_metadata:
             self._sync(held)
@@ -294,7 +294,7 @@ class MigrationDriver:
         else:
             self._enter(DriverState.ZK_MIGRATION)
             copy = partial(self._copy, held, self._broker_epochs(), self._clock.now_ms())
-            read_tree(self._client, paths.METADATA_ROOTS, self._in_attempt(copy))
+            read_tree(self._client, paths.METADATA_ROOTS, self._bind_to_attempt(copy))
 
     def _broker_epochs(self) -> dict[int, int]:
         return {broker_id: broker.broker_epoch for broker_id, broker in self._image.brokers.items()}
@@ -323,17 +323,17 @@ class MigrationDriver:
 
         def done(_outcome: object) -> None:
             if controller.awaits_metadata:
-                self._begin_again("the copied metadata was not committed")
+                self._restart_attempt("the copied metadata was not committed")
             else:
                 self._write(held, tree)
 
-        controller.submit(COPY_METADATA, plan, self._in_attempt(done), self._in_attempt(done))
+        controller.submit(COPY_METADATA, plan, self._bind_to_attempt(done), self._bind_to_attempt(done))
 
     # --- after the copy ----------------------------------------------------------------------------
 
     def _sync(self, held: ControllerClaim) -> None:
         self._enter(DriverState.SYNC_KRAFT_TO_ZK)
-        read_tree(self._client, paths.METADATA_ROOTS, self._in_attempt(partial(self._write, held)))
+        read_tree(self._client, paths.METADATA_ROOTS, self._bind_to_attempt(partial(self._write, held)))
 
     def _write(self, held: ControllerClaim, tree: CopiedTree) -> None:
         node_id = self._controller.node_id
@@ -344,7 +344,7 @@ class MigrationDriver:
             tree,
             controller_epoch=held.controller_epoch,
             epoch_version=held.epoch_version,
-            on_failed=self._begin_again,
+            on_failed=self._restart_attempt,
             marks=lambda image: {paths.MIGRATION: migration_value(node_id, self._epoch, image.offset, image.epoch)},
         )
         writer.sync(self._image)
@@ -378,18 +378,18 @@ class MigrationDriver:
     def _push_all(self, held: ControllerClaim) -> None:
         self._enter(DriverState.KRAFT_CONTROLLER_TO_BROKER_COMM)
         self._pusher.became_leader(held.controller_epoch)
-        self._pusher.when_pushed(self._in_attempt(partial(self._enter, DriverState.DUAL_WRITE)))
+        self._pusher.when_pushed(self._bind_to_attempt(partial(self._enter, DriverState.DUAL_WRITE)))
 
     def _release(self, held: ControllerClaim) -> None:
         def released(reply: ZkReply) -> None:
             if code := reply.failure:
-                self._begin_again(f"releasing /controller failed with error {code}")
+                self._restart_attempt(f"releasing /controller failed with error {code}")
             else:
                 self._enter(DriverState.HANDED_BACK)
 
         # Invalidate the current attempt's callbacks first, so that the driver ignores the watch event for /controller.
         self._end_attempt()
-        self._client.multi(release(held), self._in_attempt(released))
+        self._client.multi(release(held), self._bind_to_attempt(released))
 
     # --- telemetry ---------------------------------------------------------------------------------
 

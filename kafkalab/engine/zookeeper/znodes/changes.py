@@ -50,16 +50,16 @@ class ChangeFeed:
 
     def _list(self, folder: str) -> None:
         if self._seen_ms is not None:
-            self._client.children(folder, partial(self._listed, self._seen_ms, folder), self._fired)
+            self._client.children(folder, partial(self._on_children, self._seen_ms, folder), self._on_watch_event)
 
-    def _fired(self, event: WatchEvent) -> None:
+    def _on_watch_event(self, event: WatchEvent) -> None:
         self._list(event.path)
 
-    def _listed(self, seen_ms: dict[str, dict[str, float]], folder: str, reply: ZkReply) -> None:
+    def _on_children(self, seen_ms: dict[str, dict[str, float]], folder: str, reply: ZkReply) -> None:
         if seen_ms is not self._seen_ms or reply.error == ZkCode.SESSION_EXPIRED:
             return
         if reply.error == ZkCode.NO_NODE:
-            self._client.exists(folder, lambda found: None if found.error else self._list(folder), self._fired)
+            self._client.exists(folder, lambda found: None if found.error else self._list(folder), self._on_watch_event)
         now_ms, before = self._clock.now_ms(), seen_ms.get(folder)
         seen_ms[folder] = {name: (before or {}).get(name, now_ms) for name in sorted(reply.children)}
         if before is None:

@@ -97,9 +97,9 @@ class FencedMultis:
         elif losses >= LOSSES_MAX:
             self._finish(f"{batch[0].path}: the connection was lost {losses} times; is jute.maxbuffer below {size} bytes?")
         else:
-            self._client.multi((*self._fence, *batch), partial(self._replied, batch, losses))
+            self._client.multi((*self._fence, *batch), partial(self._on_reply, batch, losses))
 
-    def _replied(self, batch: list[ZkRequest], losses: int, reply: ZkReply) -> None:
+    def _on_reply(self, batch: list[ZkRequest], losses: int, reply: ZkReply) -> None:
         if not self._is_open:
             return
         if reply.error == ZkCode.CONNECTION_LOSS:

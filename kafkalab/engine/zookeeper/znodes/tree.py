@@ -98,11 +98,11 @@ class TreeReading:
                 log.warning("Could not read znode %s: error %d", path, reply.error)
                 self._tree.put(path, CopiedZnode())
 
-        self._client.get(path, self._counted(take), watch)
+        self._client.get(path, self._track_reply(take), watch)
 
     def folder(self, path: str, then: Callable[[list[str]], None], watch: OnWatch | None = None) -> None:
         """List the children of a znode, sorted."""
-        self._client.children(path, self._counted(lambda reply: then(sorted(reply.children))), watch)
+        self._client.children(path, self._track_reply(lambda reply: then(sorted(reply.children))), watch)
 
     def subtree(self, path: str, *, is_quick: bool = False) -> None:
         """Read a znode and all of its descendants, except for change notifications.
@@ -120,11 +120,11 @@ class TreeReading:
 
         self.znode(path, then=lambda stat: self.folder(path, descend) if stat.num_children and path not in paths.CHANGE_FOLDERS else None)
 
-    def _counted(self, take: Callable[[ZkReply], None]) -> Callable[[ZkReply], None]:
+    def _track_reply(self, take: Callable[[ZkReply], None]) -> Callable[[ZkReply], None]:
         self._waiting += 1
-        return partial(self._replied, take)
+        return partial(self._on_reply, take)
 
-    def _replied(self, take: Callable[[ZkReply], None], reply: ZkReply) -> None:
+    def _on_reply(self, take: Callable[[ZkReply], None], reply: ZkReply) -> None:
         if reply.error != ZkCode.SESSION_EXPIRED:
             take(reply)
             self._waiting -= 1

@@ -135,7 +135,7 @@ class ZnodeWriter:
             self._delete_topic(name)
         acls = settings.acls_by_path(image) if delta.changed_acls else {}
         for topic in delta.created_topics.values():
-            self._begin_topic(topic, image)
+            self._prepare_topic(topic, image)
         for topic, partition_ids in _changed_topics(delta, image).items():
             self._write_topic(topic, partition_ids, _is_reassigned(topic, partition_ids, delta))
         for path in dict.fromkeys((*self._settings_paths(delta, acls), *stored)):
@@ -158,7 +158,7 @@ class ZnodeWriter:
         for path in (paths.topic(name), paths.topic_config(name), marker):
             self._delete(path)
 
-    def _begin_topic(self, topic: TopicImage, image: MetadataImage) -> None:
+    def _prepare_topic(self, topic: TopicImage, image: MetadataImage) -> None:
         """Prepare the znodes for a new topic.
 
         As in Kafka, the config znode is written first. No change notification is needed, because brokers read that znode when they learn

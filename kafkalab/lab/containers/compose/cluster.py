@@ -127,7 +127,7 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
             unused = (name for name in service.variables if name not in (*_ZOOKEEPER_PORTS, *_REGISTRY_PORTS, *_REGISTRY_LEVELS))
             report.ignore(translatable("ZooKeeper and registry variables"), *unused)
     for member in selection.members:
-        _check_outside_config(member, report)
+        _check_external_config(member, report)
         if member.image.is_redpanda:
             text = translatable(
                 "Service {service} runs as a Kafka broker instead of Redpanda. Only the service's addresses and node ID are used."
@@ -141,7 +141,7 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
         )
 
 
-def _check_outside_config(member: Member, report: Report) -> None:
+def _check_external_config(member: Member, report: Report) -> None:
     """Warn if a node's configs are stored in its container image or in a volume, because KafkaLab reads neither images nor volumes.
 
     Raise an error if those configs also define the listeners, and the listeners appear to use TLS or SASL.

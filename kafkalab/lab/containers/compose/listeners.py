@@ -91,7 +91,7 @@ def map_listeners(
             internal = [listener.name for listener in listeners if listener.reach is Reach.INTERNAL]
             report.ignore(translatable("Listeners that only containers can reach"), *internal)
             listeners = [listener for listener in listeners if listener.name not in internal]
-        obstacles = [_obstacle(listener, options.config, configs.unavailable, environment) for listener in listeners]
+        obstacles = [_unavailable_reason(listener, options.config, configs.unavailable, environment) for listener in listeners]
         if all(obstacles):
             raise ComposeError(f"Service {member.service.name}: {obstacles[0] if obstacles else 'the broker has no client listener.'}")
         for listener, obstacle in zip(listeners, obstacles, strict=True):
@@ -175,7 +175,9 @@ def _protocol_of(member: Member, name: str, settings: Mapping[str, str]) -> str:
     return PLAINTEXT
 
 
-def _obstacle(listener: _Listener, config: Mapping[str, str], unavailable: Collection[str], environment: Mapping[str, str]) -> str:
+def _unavailable_reason(
+    listener: _Listener, config: Mapping[str, str], unavailable: Collection[str], environment: Mapping[str, str]
+) -> str:
     """Return the reason a secured listener cannot be opened, or an empty string if there is no problem. KafkaLab never falls back to weaker
     security.
     """

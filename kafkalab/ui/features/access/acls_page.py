@@ -51,7 +51,7 @@ class AclsPage(StageView):
         self.empty = EmptyState(tr("Reading the ACLs…"))
         self.panel = TablePanel(context, "acls", tr("ACLs"), COLUMNS, lambda acl: acl, widths=WIDTHS, empty=self.empty)
         self.panel.table.horizontalHeader().setStretchLastSection(True)
-        self.panel.current_changed.connect(self._follow_choice)
+        self.panel.current_changed.connect(self._update_remove_button)
         self.add = ActionButton(context.registry["access.add"])
         self.remove = QPushButton(tr("Remove ACL…"))
         self.remove.clicked.connect(self._remove)
@@ -74,9 +74,9 @@ class AclsPage(StageView):
             self.panel.set_rows(*shown)
         for button in (self.add, self.remove):
             button.setVisible(not listing.is_disabled)
-        self._follow_choice()
+        self._update_remove_button()
 
-    def _follow_choice(self) -> None:
+    def _update_remove_button(self) -> None:
         why_not = why_read_only(self._context.cluster.attachment) or ("" if self.panel.current else tr("Select an ACL first."))
         self.remove.setEnabled(not why_not)
         self.remove.setToolTip(visible_lines(why_not))

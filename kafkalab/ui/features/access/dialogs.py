@@ -40,9 +40,9 @@ class AddAclDialog(ChangeDialog):
         self.operation = Chooser(tr("Operation"))
         self.host = text_field(tr("Host"), tr("an IP address; empty for all"), FIELD_WIDTH)
         connected = (connection.level.principal for connection in context.cluster.connections.values())
-        _complete(self.principal, {EVERY_USER, *connected, *(acl.principal for acl in listing.acls)})
-        self.resource_type.currentIndexChanged.connect(self._follow_type)
-        self._follow_type()
+        _set_completions(self.principal, {EVERY_USER, *connected, *(acl.principal for acl in listing.acls)})
+        self.resource_type.currentIndexChanged.connect(self._on_type_changed)
+        self._on_type_changed()
         if proposed is not None:
             self.principal.setText(proposed.principal)
             self.resource_type.setCurrentText(proposed.resource_type.word)
@@ -51,7 +51,7 @@ class AddAclDialog(ChangeDialog):
         for field in (self.principal, self.permission, self.resource_type, self.name, self.prefixed, self.operation, self.host):
             self.add_field(field.accessibleName(), field).setFixedWidth(FIELD_WIDTH)
 
-    def _follow_type(self) -> None:
+    def _on_type_changed(self) -> None:
         kind, cluster = list(OPERATIONS)[self.resource_type.currentIndex()], self._context.cluster
         self.name.setEnabled(kind is not ResourceType.CLUSTER)
         self.prefixed.setEnabled(kind is not ResourceType.CLUSTER)
@@ -60,13 +60,13 @@ class AddAclDialog(ChangeDialog):
             ResourceType.GROUP: cluster.groups,
             ResourceType.TRANSACTIONAL_ID: cluster.transactions,
         }
-        _complete(self.name, known.get(kind, ()))
+        _set_completions(self.name, known.get(kind, ()))
         chosen = self.operation.currentText()
         self.operation.clear()
         self.operation.addItems([operation.word for operation in (*OPERATIONS[kind], AclOperation.ALL)])
         self.operation.setCurrentText(chosen)
 
-    def _asked_change(self) -> AclChange:
+    def _requested_change(self) -> AclChange:
         is_cluster = self.resource_type.currentText() == ResourceType.CLUSTER.word
         principal, name = self.principal.text().strip(), CLUSTER_NAME if is_cluster else self.name.text().strip()
         if not principal or not name:
@@ -83,17 +83,17 @@ class AddAclDialog(ChangeDialog):
         return AclChange(checked(acl), adds=True)
 
     def read(self) -> Call:
-        return self._asked_change().call
+        return self._requested_change().call
 
     def tool(self) -> Sequence[str]:
-        return self._asked_change().tool
+        return self._requested_change().tool
 
     def undo(self) -> Call | None:
-        change = self._asked_change()
+        change = self._requested_change()
         return None if change.acl in self._listing.acls else change.reverse.call
 
 
-def _complete(field: QLineEdit, words: Iterable[str]) -> None:
+def _set_completions(field: QLineEdit, words: Iterable[str]) -> None:
     field.setCompleter(completer(sorted(filter(None, words)), field))
 
 

@@ -38,9 +38,9 @@ class AclListing(QObject):
     def ask_if_due(self) -> None:
         """Fetch the ACLs again if the poll interval has elapsed, or if the user has made a change in the UI."""
         if self._query.is_due(ASK_INTERVAL_S):
-            self._query.ask(_read, self._answered)
+            self._query.ask(_read, self._on_loaded)
 
-    def _answered(self, index: AclIndex[int] | None) -> None:
+    def _on_loaded(self, index: AclIndex[int] | None) -> None:
         self.index, self.is_disabled, self.problem = index, index is None, ""
         if (acls := [] if index is None else list(index.acls.values())) != self.acls:
             self.acls = acls

@@ -49,7 +49,7 @@ class RefusalsPage(StageView):
         self._listing = listing
         self._made_of: object = None
         self._remedy: AclChange | None = None
-        self.empty = EmptyState(self._empty_words())
+        self.empty = EmptyState(self._empty_text())
         self.panel = TablePanel(
             context, "refusals", tr("Denied requests"), COLUMNS, lambda row: row.refusal.action, widths=WIDTHS, empty=self.empty
         )
@@ -84,7 +84,7 @@ class RefusalsPage(StageView):
         lines.addLayout(buttons)
         return box
 
-    def _empty_words(self) -> str:
+    def _empty_text(self) -> str:
         if self._listing.is_disabled:
             return no_authorizer_words()
         if self._context.cluster.attachment is not None:
@@ -97,7 +97,7 @@ class RefusalsPage(StageView):
     def refresh(self) -> None:
         super().refresh()
         self._listing.ask_if_due()
-        self.empty.set_sentence(self._empty_words())
+        self.empty.set_sentence(self._empty_text())
         levels = list(self._context.cluster.refusals.values())
         if self._made_of == (made_of := (levels, self._listing.index)):
             return

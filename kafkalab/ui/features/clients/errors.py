@@ -75,15 +75,15 @@ class ErrorsPage(RosterPage):
         self._explain()
 
     @property
-    def _explained(self) -> ErrorRow | None:
+    def _explained_row(self) -> ErrorRow | None:
         return self.panel.current or self.panel.row_at(self.panel.model.index(0, 0))
 
     def _ask_why(self) -> None:
-        if (row := self._explained) is not None:
+        if (row := self._explained_row) is not None:
             self._context.ask_why(ErrorOf.given(row.entry.key.application, row.entry.key.client_id, row.given))
 
     def _explain(self) -> None:
-        row = self._explained
+        row = self._explained_row
         self._explanation.setVisible(row is not None)
         if row is None:
             return

@@ -67,10 +67,10 @@ def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     application = cluster.applications[link.name]
     connections = [cluster.connections[key] for key in application.connections if key in cluster.connections]
     warning = next((finding for finding in of_application(cluster, link.name) if finding.is_warning), None)
-    return most_severe(_of_silence(cluster, connections), Diagnosis.of_finding(warning), _of_error(cluster, application))
+    return most_severe(_diagnose_no_response(cluster, connections), Diagnosis.of_finding(warning), _diagnose_error(cluster, application))
 
 
-def _of_silence(cluster: ClusterModel, connections: Iterable[Connection]) -> Diagnosis | None:
+def _diagnose_no_response(cluster: ClusterModel, connections: Iterable[Connection]) -> Diagnosis | None:
     for connection in connections:
         if (rule_id := connection.level.silenced_by_rule) >= 0:
             headline = tr("This client is not receiving responses from {node}.").format(node=cluster.node_name(connection.node_id))
@@ -79,7 +79,7 @@ def _of_silence(cluster: ClusterModel, connections: Iterable[Connection]) -> Dia
     return None
 
 
-def _of_error(cluster: ClusterModel, application: Application) -> Diagnosis | None:
+def _diagnose_error(cluster: ClusterModel, application: Application) -> Diagnosis | None:
     error = last_error(cluster, application)
     if error is None or application.seen_ms - error.given.last_ms >= ERROR_IS_NEW_MS:
         return None

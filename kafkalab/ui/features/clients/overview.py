@@ -33,7 +33,7 @@ def _total_rate(traffic: Mapping[str, TopicTraffic]) -> float:
     return sum(topic.rate for topic in traffic.values())
 
 
-def _rate_words(traffic: Mapping[str, TopicTraffic]) -> str:
+def _format_rate(traffic: Mapping[str, TopicTraffic]) -> str:
     rate = _total_rate(traffic)
     if not rate:
         return ""
@@ -50,7 +50,7 @@ def _count_column(title: str, count: Callable[[Application], int]) -> Column[_Ro
 def _rate_column(title: str, traffic: Callable[[Application], Mapping[str, TopicTraffic]]) -> Column[_Row]:
     return Column(
         title,
-        lambda row: _rate_words(traffic(row.application)),
+        lambda row: _format_rate(traffic(row.application)),
         lambda row: _total_rate(traffic(row.application)),
         mono=True,
         tip=tr("Records per second"),

@@ -29,9 +29,9 @@ class Roster(QObject):
         self._follows = follows
         self._name = ""
         self.chosen_key: EntryKey | None = None
-        context.moment_changed.connect(self._forget)
+        context.moment_changed.connect(self._invalidate)
         if follows:
-            context.selection.changed.connect(self._follow)
+            context.selection.changed.connect(self._on_selection_changed)
 
     @property
     def entries(self) -> dict[EntryKey, ClientEntry]:
@@ -41,7 +41,7 @@ class Roster(QObject):
             self._entries, self._made_at_ms = client_entries(cluster), cluster.now_ms
         return self._entries
 
-    def _forget(self) -> None:
+    def _invalidate(self) -> None:
         self._made_at_ms = -1.0
 
     @property
@@ -66,7 +66,7 @@ class Roster(QObject):
             own, key=lambda entry: (entry.key == self.chosen_key, bool(entry.connections), bool(entry.writes or entry.reads)), default=None
         )
 
-    def _follow(self, link: Link | None) -> None:
+    def _on_selection_changed(self, link: Link | None) -> None:
         if link is None or link.kind not in (LinkKind.APPLICATION, LinkKind.CLIENT, LinkKind.GROUP):
             return
         if link.kind is LinkKind.APPLICATION:

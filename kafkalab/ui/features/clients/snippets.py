@@ -77,11 +77,11 @@ def _source(language: str, extension: str, sample: Sample) -> str:
 
 
 def _command(sample: Sample, *words: str) -> str:
-    quoted = " ".join(map(_for_powershell if sample.on_windows else shlex.quote, words))
+    quoted = " ".join(map(_quote_for_powershell if sample.on_windows else shlex.quote, words))
     return f"echo 'key-1:hello' | {quoted}\n" if sample.produces else f"{quoted}\n"
 
 
-def _for_powershell(word: str) -> str:
+def _quote_for_powershell(word: str) -> str:
     # PowerShell treats typographic single quotes as plain quotes.
     return word if re.fullmatch(r"[\w.:=-]+", word) else "'" + re.sub("(['‘’‚‛])", r"\1\1", word) + "'"
 

@@ -64,7 +64,7 @@ class AttachedWindow(QObject):
         stage = context.stage
         if stage.tab_of(CLIENTS).why_not():
             (stage.show_page if stage.current == CLIENTS else stage.choose_tab)(CLIENTS, "groups")
-        context.changed.connect(self._follow_contact)
+        context.changed.connect(self._update_connection_status)
 
     def _why_no_action(self, name: str) -> str:
         kind, _, command = name.partition(".")
@@ -76,7 +76,7 @@ class AttachedWindow(QObject):
             return tr("Clients connect to the address in the top bar. KafkaLab cannot detect the cluster's other listeners.")
         return why_read_only(self._cluster.attachment) if name.startswith(_CHANGE) else ""
 
-    def _follow_contact(self) -> None:
+    def _update_connection_status(self) -> None:
         if self._cluster.contact is not None and not self._had_contact:
             self._had_contact = True
             self.first_contact.emit()

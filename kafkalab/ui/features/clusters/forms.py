@@ -89,9 +89,9 @@ class NewClusterForm(_LibraryForm):
         self.form.addRow(tr("Kafka version"), self.kafka_version)
         self.secure = QCheckBox(tr("Secure: TLS, users and ACLs"))
         self.form.addRow("", self.secure)
-        self.preset.currentIndexChanged.connect(self._take_preset)
+        self.preset.currentIndexChanged.connect(self._apply_preset)
         self.zookeeper.currentIndexChanged.connect(self._show_mode)
-        self._take_preset()
+        self._apply_preset()
         self._show_mode()
 
     def _number(self, title: str, low: int, high: int) -> QSpinBox:
@@ -111,7 +111,7 @@ class NewClusterForm(_LibraryForm):
         self.form.setRowVisible(self.controllers, not self.zookeeper.currentData())
         self.form.setRowVisible(self.zookeeper_port, bool(self.zookeeper.currentData()))
 
-    def _take_preset(self) -> None:
+    def _apply_preset(self) -> None:
         preset = PRESETS[self.preset.currentData()]
         self.brokers.setValue(preset.options.brokers)
         self.controllers.setValue(preset.options.controllers)

@@ -63,7 +63,7 @@ class StartPage(FormDialog):
         self.list: TablePanel[Listed] = TablePanel(
             context, "clusters", tr("Saved clusters"), COLUMNS, lambda row: row.entry.key, widths=WIDTHS
         )
-        self.list.current_changed.connect(self._follow_selection)
+        self.list.current_changed.connect(self._update_buttons)
         self.list.activated.connect(self.submit)
         cards = QHBoxLayout()
         for key, preset in PRESETS.items():
@@ -81,14 +81,14 @@ class StartPage(FormDialog):
         self.duplicate_button = self.add_button(tr("Duplicate…"), self._ask_duplicate)
         self.edit_button = self.add_button(tr("Rename…"), self._ask_edit)
         self.delete_button = self.add_button(tr("Delete…"), self._ask_delete)
-        self.add_button(tr("Open directory…"), self._choose_folder)
+        self.add_button(tr("Open directory…"), self._choose_directory)
         self.add_button(tr("Open Compose file…"), self.choose_compose_file)
         for keys, button in (("F2", self.edit_button), ("Del", self.delete_button), ("Ctrl+D", self.duplicate_button)):
             QShortcut(QKeySequence(keys), self).activated.connect(button.click)
         QShortcut(QKeySequence.StandardKey.HelpContents, self).activated.connect(lambda: context.show_help("clusters.md"))
         context.closing.connect(self.reject)
         self.list.table.setFocus()
-        self._follow_selection()
+        self._update_buttons()
         self._reload(switcher.current)
 
     # --- the list ------------------------------------------------------------------------------------
@@ -99,7 +99,7 @@ class StartPage(FormDialog):
             index = self.list.model.index(number, 0)
             if (row := self.list.row_at(index)) is not None and row.entry.key == key:
                 self.list.table.setCurrentIndex(index)
-        self._follow_selection()
+        self._update_buttons()
 
     def _reload(self, selected: SavedCluster) -> None:
         def show(listing: tuple[list[Listed], list[str]]) -> None:
@@ -107,11 +107,11 @@ class StartPage(FormDialog):
             self.list.set_rows(rows, tr("Your cluster keeps running unless you start another local cluster in this window."))
             self.select(selected.key)
             if problems:
-                self._complain(problems[0])
+                self._show_error(problems[0])
 
-        self._jobs.start(lambda _: self._switcher.listing(), owner=self, on_result=show, on_error=self._complain)
+        self._jobs.start(lambda _: self._switcher.listing(), owner=self, on_result=show, on_error=self._show_error)
 
-    def _follow_selection(self) -> None:
+    def _update_buttons(self) -> None:
         row = self.list.current
         unselected = tr("Select a cluster first.") if row is None else ""
         busy = (
@@ -139,16 +139,16 @@ class StartPage(FormDialog):
         entries = (*self._switcher.library.entries(), self._switcher.current)
         return [entry.name for entry in entries if but is None or entry.key != but.key]
 
-    def _complain(self, error: Exception | str) -> None:
+    def _show_error(self, error: Exception | str) -> None:
         self.banner.say(tr_message(str(error)), error=True)
 
     # --- opening -------------------------------------------------------------------------------------
 
     def open_folder(self, folder: Path) -> None:
         """Open the cluster in a data directory. The cluster does not have to be in the saved cluster list."""
-        self._jobs.start(lambda _: self._switcher.library.of_folder(folder), owner=self, on_result=self._open, on_error=self._complain)
+        self._jobs.start(lambda _: self._switcher.library.of_folder(folder), owner=self, on_result=self._open, on_error=self._show_error)
 
-    def _choose_folder(self) -> None:
+    def _choose_directory(self) -> None:
         if chosen := QFileDialog.getExistingDirectory(self, tr("Choose a cluster's data directory")):
             self.open_folder(Path(chosen))
 
@@ -190,11 +190,11 @@ class StartPage(FormDialog):
         elif row.is_open or (row.is_used_elsewhere and folder is not None and tell_window(folder, show=True)):
             self.accept()
         elif row.is_used_elsewhere:
-            self._complain(tr("Another process is using this cluster. Stop the cluster in that process first."))
+            self._show_error(tr("Another process is using this cluster. Stop the cluster in that process first."))
         elif row.is_missing:
-            self._complain(tr("{folder} no longer contains a cluster. Reconnect the drive, or delete this entry.").format(folder=folder))
+            self._show_error(tr("{folder} no longer contains a cluster. Reconnect the drive, or delete this entry.").format(folder=folder))
         elif row.problem:
-            self._complain(row.problem)
+            self._show_error(row.problem)
         else:
             self._switch(Switch(row.entry))
 

@@ -75,7 +75,7 @@ class ConnectorDialog(FormDialog):
         self.add_own, self.show_all = QPushButton(tr("Add config"), autoDefault=False), QCheckBox(tr("All configs"))
         self.search.textChanged.connect(self._arrange)
         self.show_all.toggled.connect(self._arrange)
-        self.add_own.clicked.connect(self._add_own)
+        self.add_own.clicked.connect(self._add_custom_field)
         self.rows, sheet = QFormLayout(), QWidget()
         self.rows.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         vbox(self.rows, STRETCH, on=sheet, margins=(0, 6, 8, 0))
@@ -87,7 +87,7 @@ class ConnectorDialog(FormDialog):
         self._arrange()
         state = self._state()
         if edited is None:
-            self._ask(lambda _: state.call(WorkerApi.plugins), self._offer_plugins)
+            self._ask(lambda _: state.call(WorkerApi.plugins), self._show_plugins)
         else:
             self._ask(lambda _: state.call(lambda api: api.settings(edited.name)), self._begin_edit)
 
@@ -109,7 +109,7 @@ class ConnectorDialog(FormDialog):
 
     # --- the plug-in -------------------------------------------------------------------------------
 
-    def _offer_plugins(self, plugins: Sequence[ConnectorPlugin]) -> None:
+    def _show_plugins(self, plugins: Sequence[ConnectorPlugin]) -> None:
         kinds = {"source": tr("source", "a connector"), "sink": tr("sink")}
         names = {plugin.name: kinds[plugin.type] for plugin in plugins if plugin.type in kinds}
         for name in sorted(names, key=lambda name: (name != FILE_SOURCE, name != FILE_SINK, name.rpartition(".")[2])):
@@ -121,7 +121,7 @@ class ConnectorDialog(FormDialog):
             self.say(tr("The worker has no connector plugins. Add a plugin to its plugin.path and restart the worker."), "warn")
 
     def _begin_new(self) -> None:
-        plugin, folder = self.plugin.currentData(), self._example_folder()
+        plugin, folder = self.plugin.currentData(), self._example_dir()
         settings = {PLUGIN_SETTING: plugin}
         if plugin in (FILE_SOURCE, FILE_SINK):
             stem, topic, file = ("file-source", "topic", "test.txt") if plugin == FILE_SOURCE else ("file-sink", "topics", "test.sink.txt")
@@ -130,7 +130,7 @@ class ConnectorDialog(FormDialog):
             settings |= {} if folder is None else {"file": str(folder / file)}
         self._begin(settings)
 
-    def _example_folder(self) -> Path | None:
+    def _example_dir(self) -> Path | None:
         """Return the directory for example files if KafkaLab manages the Connect worker. Returns None for an external worker, which may not
         have access to the app's files.
         """
@@ -180,7 +180,7 @@ class ConnectorDialog(FormDialog):
         self.rows.addRow(field.title, field)
         return field
 
-    def _add_own(self) -> None:
+    def _add_custom_field(self) -> None:
         field = self._add(SettingDefinition(self.search.text().strip(), importance="HIGH"), None)
         self.search.clear()
         field.input.setFocus()
@@ -235,7 +235,7 @@ class ConnectorDialog(FormDialog):
 
     def execute(self, asked: dict[str, str]) -> None:
         self._check.cancel()
-        state, edited, folder, self._validated = self._state(), self._edited, self._example_folder(), asked
+        state, edited, folder, self._validated = self._state(), self._edited, self._example_dir(), asked
         self._masker.settings(asked[PLUGIN_SETTING], asked)
 
         def save(api: WorkerApi) -> list[ValidatedSetting] | str:

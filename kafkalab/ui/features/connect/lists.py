@@ -29,8 +29,8 @@ class WorkersTab(TablePanel[ConnectWorker]):
         columns: tuple[Column[ConnectWorker], ...] = (
             Column(translatable("Address"), lambda worker: worker.url, name=True),
             Column(translatable("Version"), lambda worker: worker.version or UNKNOWN),
-            Column(translatable("REST API"), _reach, tone=lambda worker: Tone.WARN if worker.problem else Tone.TEXT),
-            Column(translatable("Assignments"), lambda worker: ", ".join(self._work_of(worker))),
+            Column(translatable("REST API"), _reachability_text, tone=lambda worker: Tone.WARN if worker.problem else Tone.TEXT),
+            Column(translatable("Assignments"), lambda worker: ", ".join(self._assignments_of(worker))),
         )
         empty = EmptyState(tr("No Connect worker is running."))
         super().__init__(context, "connect.workers", tr("Workers"), columns, lambda worker: worker.url, widths=(220, 80, 260), empty=empty)
@@ -38,11 +38,11 @@ class WorkersTab(TablePanel[ConnectWorker]):
         self.call = QPushButton(tr("Connect to this address"))
         self.call.clicked.connect(lambda: None if self.current is None else watch.allow(self.current.url))
         self.head.addWidget(self.call)
-        self.current_changed.connect(self._offer_call)
+        self.current_changed.connect(self._update_contact_button)
         watch.changed.connect(self._show)
         self._show()
 
-    def _work_of(self, worker: ConnectWorker) -> Iterator[str]:
+    def _assignments_of(self, worker: ConnectWorker) -> Iterator[str]:
         for connector in () if self._watch.state is None else self._watch.state.connectors.values():
             for number, status in ((-1, connector.status), *connector.tasks.items()):
                 if status.worker_id == worker.worker_id and status.state not in (UNASSIGNED, STOPPED, FAILED):
@@ -51,14 +51,14 @@ class WorkersTab(TablePanel[ConnectWorker]):
     def _show(self) -> None:
         state = self._watch.state
         self.set_rows(() if state is None else state.workers)
-        self._offer_call()
+        self._update_contact_button()
 
-    def _offer_call(self) -> None:
+    def _update_contact_button(self) -> None:
         self.call.setVisible(any(worker.needs_consent for worker in self.source.rows))
         self.call.setEnabled(self.current is not None and self.current.needs_consent)
 
 
-def _reach(worker: ConnectWorker) -> str:
+def _reachability_text(worker: ConnectWorker) -> str:
     if worker.needs_consent:
         return tr("remote, not contacted")
     return tr_message(worker.problem) or (tr("reachable") if worker.version else tr("starting"))
@@ -80,7 +80,7 @@ class ConnectHistoryTab(TablePanel[ConnectChange]):
             ),
             Column(translatable("Connector"), lambda change: change.connector, name=True),
             Column(translatable("Task"), lambda change: "" if change.task < 0 else str(change.task), lambda change: change.task, mono=True),
-            Column(translatable("Change"), _what, tone=lambda change: Tone.ERROR if change.what == FAILED else Tone.TEXT),
+            Column(translatable("Change"), _change_text, tone=lambda change: Tone.ERROR if change.what == FAILED else Tone.TEXT),
             Column(
                 translatable("Record"), lambda change: f"{change.topic}-{change.partition} @ {change.offset}", tone=lambda _: Tone.MUTED
             ),
@@ -104,6 +104,6 @@ class ConnectHistoryTab(TablePanel[ConnectChange]):
             self.set_rows(state.history, tr("from {topics}").format(topics=topics))
 
 
-def _what(change: ConnectChange) -> str:
+def _change_text(change: ConnectChange) -> str:
     sign = STATE_SIGNS.get(change.what)
     return tr_message(change.what) if sign is None else f"{sign.glyph} {sign.word}"

@@ -57,7 +57,7 @@ class ConnectWatch(QObject):
         self._followed: dict[str, _Followed] = {}
         self._allowed: set[str] = set()
         self._group_id = self._name = ""
-        context.changed.connect(self._follow)
+        context.changed.connect(self._poll_groups)
         context.closing.connect(self._close)
         context.selection.changed.connect(self._selected)
 
@@ -91,7 +91,7 @@ class ConnectWatch(QObject):
         """Poll again immediately."""
         for followed in self._followed.values():
             followed.looked_at = -inf
-        self._follow()
+        self._poll_groups()
 
     def _selected(self, link: Link | None) -> None:
         if link is not None and link.row and link == Link.connector(link.row):
@@ -99,7 +99,7 @@ class ConnectWatch(QObject):
             having = (state.group_id for state in (self.state, *self.states.values()) if state and link.row in state.connectors)
             self.choose_group(next(having, self._group_id))
 
-    def _follow(self) -> None:
+    def _poll_groups(self) -> None:
         context = self._context
         if context.is_past:
             return
@@ -112,9 +112,9 @@ class ConnectWatch(QObject):
         for group_id, group in groups.items():
             followed = self._followed.setdefault(group_id, _Followed())
             if (followed.job is None or not followed.job.is_running) and time.monotonic() - followed.looked_at >= pause_s:
-                self._look(followed, group, is_only_group=len(groups) == 1)
+                self._poll_group(followed, group, is_only_group=len(groups) == 1)
 
-    def _look(self, followed: _Followed, group: Group, *, is_only_group: bool) -> None:
+    def _poll_group(self, followed: _Followed, group: Group, *, is_only_group: bool) -> None:
         cluster, gateway, group_id = self._context.cluster, self._context.gateway, group.group_id
         followed.urls = {
             member.member_id: url for member in group.members if (url := member.worker_url or followed.urls.get(member.member_id))
@@ -153,12 +153,12 @@ class ConnectWatch(QObject):
                 if job.cancelled.is_set():
                     followed.close()
 
-        followed.job = self._context.jobs.start(work, owner=self, on_result=self._take, on_end=partial(self._ended, followed))
+        followed.job = self._context.jobs.start(work, owner=self, on_result=self._apply_state, on_end=partial(self._ended, followed))
 
     def _ended(self, followed: _Followed) -> None:
         followed.looked_at = time.monotonic()
 
-    def _take(self, state: ConnectState) -> None:
+    def _apply_state(self, state: ConnectState) -> None:
         if self.states.get(state.group_id) != state:
             self.states[state.group_id] = state
             self.changed.emit()

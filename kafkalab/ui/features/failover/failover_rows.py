@@ -74,23 +74,23 @@ def affected_first(
             own.append(place)
         else:
             rest.setdefault(bands[0].leader, []).append(tp)
-    summed = [_sum_up(history, leader, members, since_ms, until_ms) for leader, members in sorted(rest.items())]
+    summed = [_summarize(history, leader, members, since_ms, until_ms) for leader, members in sorted(rest.items())]
     if not lost and not any(summary.waits for summary in summed):
         return list(partitions), []
     return [partitions[place] for place in (*(place for _, place in sorted(lost)), *own)], summed
 
 
-def _sum_up(history: FailoverHistory, leader: int, members: list[TopicPartition], since_ms: float, until_ms: float) -> Rest:
+def _summarize(history: FailoverHistory, leader: int, members: list[TopicPartition], since_ms: float, until_ms: float) -> Rest:
     waits: list[Wait] = []
     waiting = 0
     for tp in members:
         seen = [wait for wait in history.waits.get(tp, ()) if wait.start_ms <= until_ms and wait.until(until_ms) >= since_ms]
         waits += seen
         waiting += bool(seen)
-    return Rest(leader, tuple(members), tuple(_together(waits, until_ms)), waiting)
+    return Rest(leader, tuple(members), tuple(_merge_overlapping(waits, until_ms)), waiting)
 
 
-def _together(waits: list[Wait], now_ms: float) -> list[Wait]:
+def _merge_overlapping(waits: list[Wait], now_ms: float) -> list[Wait]:
     """Merge overlapping periods of blocked writes."""
     merged: list[Wait] = []
     for wait in sorted(waits, key=lambda item: item.start_ms):

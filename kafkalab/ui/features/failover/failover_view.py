@@ -85,7 +85,7 @@ class FailoverView(TimeView):
 
     def show_trouble(self) -> None:
         """Scroll to the start of the latest incident, and keep it from scrolling out of view."""
-        moments = self._trouble()
+        moments = self._incident_times()
         if not moments:
             self.follow()
             return
@@ -94,7 +94,7 @@ class FailoverView(TimeView):
         begun = next(at_ms for at_ms in moments if at_ms >= moments[-1] - self.span_ms / 2)
         self.stop_at(begun + self.span_ms * (1 - TROUBLE_AT))
 
-    def _trouble(self) -> list[float]:
+    def _incident_times(self) -> list[float]:
         """Return the times at which failures and leaderless periods started, in ascending order."""
         history = self.model.failover
         moments = [mark.at_ms for mark in history.marks if mark.tone in (Tone.ERROR, Tone.WARN)]
@@ -112,7 +112,7 @@ class FailoverView(TimeView):
             self.follow()
         if change.touches(Part.FAILOVER, Part.TOPICS):
             self._arranged_for = None
-            self.setAccessibleDescription(self._words())
+            self.setAccessibleDescription(self._summary_text())
             self.invalidate()
 
     def selection_changed(self) -> None:
@@ -120,7 +120,7 @@ class FailoverView(TimeView):
         self._reveals = self.selection.topic_partition if self.selection is not None else None
         self.invalidate()
 
-    def _words(self) -> str:
+    def _summary_text(self) -> str:
         words, _ = self._gap_words()
         return f"{words[:1].upper()}{words[1:]}."
 
@@ -191,7 +191,7 @@ class FailoverView(TimeView):
         self.regions.clear()
         self._elected.clear()
         self._collect_rows()
-        self._draw_head(painter)
+        self._draw_header(painter)
         if not self._partitions and not self._offices:
             middle = QRectF(0, self.height() / 2 - 12, self.width(), 24)
             draw_text(
@@ -211,7 +211,7 @@ class FailoverView(TimeView):
             for region in draw_steps(painter, area, *controller_steps(self.model, self.right_ms), theme):
                 self.regions.add(region)
 
-    def _draw_head(self, painter: QPainter) -> None:
+    def _draw_header(self, painter: QPainter) -> None:
         theme = self.theme
         span = format_span(self.span_ms)
         title = (
@@ -231,7 +231,7 @@ class FailoverView(TimeView):
     def _draw_links(self, painter: QPainter, left: float, right: float) -> None:
         """Draw as many time navigation links as fit."""
         font = ui_font(tokens.FONT_SECONDARY_PX)
-        links = [(tr("Latest incident"), "latest")] if self._trouble() else []
+        links = [(tr("Latest incident"), "latest")] if self._incident_times() else []
         if self._rests:
             links.append((tr("All partitions"), "all"))
         elif self._shows_all:
@@ -310,9 +310,9 @@ class FailoverView(TimeView):
         room = self.rows_shown() - len(self._rests)
         for office in self._offices[self._first_row :]:
             room -= 1
-            self._note_row(QRectF(0, y, self.width(), height), office.link, office.name)
+            self._add_row_region(QRectF(0, y, self.width(), height), office.link, office.name)
             labels.append((y, office.name, False))
-            self._lay_office(sheet, office, y)
+            self._lay_out_leader_row(sheet, office, y)
             y += pitch
         first = max(self._first_row - len(self._offices), 0)
         shown = self._rows[first : first + max(room, 0)]
@@ -329,9 +329,9 @@ class FailoverView(TimeView):
             chosen = self._is_chosen(tp)
             if chosen:
                 self._highlight_row(painter, y, height)
-            self._note_row(QRectF(0, y, self.width(), height), Link.of_partition(tp.topic, tp.partition), str(tp))
+            self._add_row_region(QRectF(0, y, self.width(), height), Link.of_partition(tp.topic, tp.partition), str(tp))
             labels.append((y, str(tp), chosen))
-            self._lay_partition(sheet, tp, y)
+            self._lay_out_partition(sheet, tp, y)
             y += pitch
         for rest in self._rests:
             name = (
@@ -340,13 +340,13 @@ class FailoverView(TimeView):
                 else trn("{n} partition", "{n} partitions", len(rest.partitions))
             )
             labels.append((y, name, False))
-            self._lay_rest(sheet, rest, y, height)
+            self._lay_out_summary_row(sheet, rest, y, height)
             y += pitch
-        painter.drawPixmap(QPointF(0, 0), self._labels_picture(tuple(labels), height, ratio))
+        painter.drawPixmap(QPointF(0, 0), self._labels_pixmap(tuple(labels), height, ratio))
         sheet.paint(painter)
-        self._draw_whys(painter)
+        self._draw_why_links(painter)
 
-    def _draw_whys(self, painter: QPainter) -> None:
+    def _draw_why_links(self, painter: QPainter) -> None:
         """Draw a *Why?* link at the end of each leadership period that started with an election. The link is omitted if it does not fit
         next to the label.
         """
@@ -366,7 +366,7 @@ class FailoverView(TimeView):
         painter.setBrush(colour(self.theme.selection, 150 if self.theme.is_dark else 255))
         painter.drawRoundedRect(QRectF(13, y - edge, self.width() - 24, height + 2 * edge), 4, 4)
 
-    def _labels_picture(self, labels: tuple[tuple[float, str, bool], ...], height: float, ratio: float) -> QPixmap:
+    def _labels_pixmap(self, labels: tuple[tuple[float, str, bool], ...], height: float, ratio: float) -> QPixmap:
         """Return the row labels as a pixmap. The pixmap is cached, because the labels do not scroll with the time axis."""
         width = self.labels_width
         key = (labels, height, width, ratio, self.theme.name, self.height())
@@ -385,7 +385,7 @@ class FailoverView(TimeView):
         link = self.selection
         return link is not None and link.kind in (LinkKind.PARTITION, LinkKind.REPLICA) and link.topic_partition == tp
 
-    def _lay_office(self, sheet: LeadershipBands, office: OfficeRow, y: float) -> None:
+    def _lay_out_leader_row(self, sheet: LeadershipBands, office: OfficeRow, y: float) -> None:
         now = self.model.now_ms
         for band in office.bands:
             rect = sheet.place(band.start_ms, band.until(now), y)
@@ -399,21 +399,21 @@ class FailoverView(TimeView):
                 sheet.add_led(rect, self.theme.accent, self.theme.text, texts, is_quorum=True)
                 if band is not office.bands[0]:
                     self._elected.append((rect, Moment(office.link, band.start_ms), self.theme.text))
-            self._note_band(rect, band, office.link, office.what, office.holder_name(band.leader))
+            self._add_band_region(rect, band, office.link, office.what, office.holder_name(band.leader))
 
-    def _lay_partition(self, sheet: LeadershipBands, tp: TopicPartition, y: float) -> None:
+    def _lay_out_partition(self, sheet: LeadershipBands, tp: TopicPartition, y: float) -> None:
         now = self.model.now_ms
         waits = self.model.failover.waits.get(tp, ())
         for band in self.model.failover.bands.get(tp, ()):
             rect = sheet.place(band.start_ms, band.until(now), y)
             if rect is None:
                 continue
-            self._note_band(rect, band, Link.of_partition(*tp), str(tp), tr("broker {id}").format(id=band.leader))
+            self._add_band_region(rect, band, Link.of_partition(*tp), str(tp), tr("broker {id}").format(id=band.leader))
             if band.is_gap:
                 sheet.add_gap(rect, band.length_ms(now))
                 continue
             for part in sections(band.start_ms, band.until(now), waits, now):
-                rect = self._lay_section(sheet, band.leader, part, y)
+                rect = self._lay_out_section(sheet, band.leader, part, y)
                 if (
                     rect is not None
                     and part.wait is None
@@ -427,13 +427,13 @@ class FailoverView(TimeView):
                         HitRegion(rect, Link.of_partition(*tp), Shape.TEXT, tr("{tp}: replication stalled").format(tp=tp), tip)
                     )
 
-    def _lay_rest(self, sheet: LeadershipBands, rest: Rest, y: float, height: float) -> None:
+    def _lay_out_summary_row(self, sheet: LeadershipBands, rest: Rest, y: float, height: float) -> None:
         """Lay out a summary row that represents many partitions. Clicking the row expands it."""
         now = self.model.now_ms
         start_ms = min(self.model.failover.bands[tp][0].start_ms for tp in rest.partitions)
         affected = rest.waiting if rest.waiting < len(rest.partitions) else 0
         for part in sections(start_ms, now, rest.waits, now):
-            self._lay_section(sheet, rest.leader, part, y, affected)
+            self._lay_out_section(sheet, rest.leader, part, y, affected)
         name = trn(
             "{n} partition led by broker {id} the whole time",
             "{n} partitions led by broker {id} the whole time",
@@ -450,7 +450,7 @@ class FailoverView(TimeView):
             HitRegion(QRectF(0, y, self.width(), height), Link.failover(), Shape.TEXT, name, partial(str, "\n".join(lines)), action=action)
         )
 
-    def _lay_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
+    def _lay_out_section(self, sheet: LeadershipBands, leader: int, part: Section, y: float, affected: int = 0) -> QRectF | None:
         """Add one section of the band that represents a leader's term. A new section starts whenever acks=all writes become blocked or
         unblocked.
         """
@@ -466,10 +466,10 @@ class FailoverView(TimeView):
                 sheet.add_held(rect, broker_colour(place), length_ms, affected)
         return rect
 
-    def _note_row(self, rect: QRectF, link: Link, name: str) -> None:
+    def _add_row_region(self, rect: QRectF, link: Link, name: str) -> None:
         self.regions.add(HitRegion(rect, link, Shape.TEXT, name))
 
-    def _note_band(self, rect: QRectF, band: Band, link: Link, what: str, name: str) -> None:
+    def _add_band_region(self, rect: QRectF, band: Band, link: Link, what: str, name: str) -> None:
         leader = name[:1].upper() + name[1:]
         state = (
             tr("{what}: no leader").format(what=what)

@@ -22,7 +22,7 @@ HELD_ALPHA: Final = 75
 """The opacity of a leader's color during periods in which acks=all writes were blocked. Hatching is drawn on top of the color."""
 
 
-class _Words(NamedTuple):
+class _Label(NamedTuple):
     rect: QRectF
     text: str
     tone: str
@@ -49,7 +49,7 @@ class LeadershipBands:
         self._led: dict[tuple[str, int], QPainterPath] = {}
         self._held: dict[str, list[QRectF]] = {}
         self._gaps: list[QRectF] = []
-        self._words: list[_Words] = []
+        self._words: list[_Label] = []
 
     def place(self, start_ms: float, end_ms: float, y: float) -> QRectF | None:
         """Return the rectangle for a time span in a row, or None if the span is not visible."""
@@ -63,7 +63,7 @@ class LeadershipBands:
         self._led.setdefault((fill, alpha), QPainterPath()).addRoundedRect(rect, RADIUS, RADIUS)
         text = next((text for text in texts if text_width(text, self._font) <= rect.width() - 12), "")
         if text:
-            self._words.append(_Words(rect.adjusted(8, 0, -4, 0), text, ink, self._font, LEFT))
+            self._words.append(_Label(rect.adjusted(8, 0, -4, 0), text, ink, self._font, LEFT))
 
     def add_held(self, rect: QRectF, fill: str, length_ms: float, affected: int) -> None:
         """Add a period in which there was a leader but replication stalled. ``affected`` is the number of stalled partitions in the row, or
@@ -79,17 +79,17 @@ class LeadershipBands:
             format_seconds(length_ms),
             seconds,
         )
-        self._add_figures(rect, texts, self._theme.warn, self._small)
+        self._add_fitting_label(rect, texts, self._theme.warn, self._small)
 
     def add_gap(self, rect: QRectF, length_ms: float) -> None:
         """Add a period that had no leader."""
         self._gaps.append(rect.adjusted(0.75, 0.75, -0.75, -0.75))
-        self._add_figures(rect, (format_seconds(length_ms), _seconds(length_ms)), self._theme.error, self._figures)
+        self._add_fitting_label(rect, (format_seconds(length_ms), _seconds(length_ms)), self._theme.error, self._figures)
 
-    def _add_figures(self, rect: QRectF, texts: Sequence[str], tone: str, font: QFont) -> None:
+    def _add_fitting_label(self, rect: QRectF, texts: Sequence[str], tone: str, font: QFont) -> None:
         text = next((text for text in texts if text_width(text, font) + 4 <= rect.width()), "")
         if text:
-            self._words.append(_Words(rect, text, tone, font, CENTRE))
+            self._words.append(_Label(rect, text, tone, font, CENTRE))
 
     def paint(self, painter: QPainter) -> None:
         """Paint all bands."""

@@ -35,7 +35,7 @@ class TimeView(PaintedView):
         self._timer = QTimer(self)
         self._timer.setInterval(REDRAW_INTERVAL_MS)
         self._timer.timeout.connect(self.invalidate)
-        self._timer.timeout.connect(self._pace)
+        self._timer.timeout.connect(self._update_timer)
 
     # --- for subclasses ------------------------------------------------------------------------
 
@@ -55,13 +55,13 @@ class TimeView(PaintedView):
     def follow(self) -> None:
         """Keep the right edge at the current time."""
         self._end_ms = -1.0
-        self._pace()
+        self._update_timer()
         self.invalidate()
 
     def set_span(self, span_ms: float) -> None:
         """Set how much time the view shows."""
         self.span_ms = min(max(span_ms, SPAN_MIN_MS), SPAN_MAX_MS)
-        self._pace()
+        self._update_timer()
         self.invalidate()
 
     def show_until(self, end_ms: float) -> None:
@@ -71,7 +71,7 @@ class TimeView(PaintedView):
     def stop_at(self, end_ms: float) -> None:
         """Follow the current time until ``end_ms`` reaches the right edge, and then stay there."""
         self._end_ms = end_ms
-        self._pace()
+        self._update_timer()
         self.invalidate()
 
     # --- time ----------------------------------------------------------------------------------
@@ -90,7 +90,7 @@ class TimeView(PaintedView):
         """The width of the time axis."""
         return max(self.width() - self.labels_width - RIGHT_MARGIN, 50.0)
 
-    def _pace(self) -> None:
+    def _update_timer(self) -> None:
         if self.isVisible() and self.follows:
             # Redraw each time the axis has moved by two pixels. A higher frame rate would make no visible difference.
             self._timer.setInterval(int(min(max(self.span_ms / self.bands_width() * 2, REDRAW_INTERVAL_MS), 1_000)))
@@ -102,7 +102,7 @@ class TimeView(PaintedView):
     def showEvent(self, event: QShowEvent) -> None:
         """Resume following the current time."""
         super().showEvent(event)
-        self._pace()
+        self._update_timer()
         self.invalidate()
 
     def hideEvent(self, event: QHideEvent) -> None:
@@ -113,7 +113,7 @@ class TimeView(PaintedView):
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Adapt the frame rate to the new width."""
         super().resizeEvent(event)
-        self._pace()
+        self._update_timer()
 
     def paintEvent(self, event: QPaintEvent) -> None:
         """Paint, and report the paint time."""

@@ -86,12 +86,12 @@ class LinkFaultDialog(ChangeDialog):
         self.add_field(tr("&To", "receiver") if kind == CUT else tr("&from") if kind == ISOLATE else tr("&and"), self.second)
         self.figures: list[QDoubleSpinBox] = []
         if kind == DELAY:
-            self._add_figure(tr("&Delay"), 100, 1, DELAY_MS_MAX, " ms")
-            self._add_figure(tr("&Jitter"), 0, 0, DELAY_MS_MAX, " ms")
+            self._add_number_field(tr("&Delay"), 100, 1, DELAY_MS_MAX, " ms")
+            self._add_number_field(tr("&Jitter"), 0, 0, DELAY_MS_MAX, " ms")
         elif kind == LOSE:
-            self._add_figure(tr("&Probability"), 10, 0.1, 100, " %", decimals=1)
+            self._add_number_field(tr("&Probability"), 10, 0.1, 100, " %", decimals=1)
         elif kind == SLOW:
-            self._add_figure(tr("&Limit"), 10_000, 1, RATE_MAX, tr(" bytes/s"))
+            self._add_number_field(tr("&Limit"), 10_000, 1, RATE_MAX, tr(" bytes/s"))
         self.one_way = QCheckBox(tr("One direction only (first to second)"))
         if self.figures:
             self.add_field("", self.one_way)
@@ -107,7 +107,7 @@ class LinkFaultDialog(ChangeDialog):
         figures = [round(field.value() / 100, 4) if self._kind == LOSE else field.value() for field in self.figures]
         return call(self._kind, *ends, *figures, one_way=self.one_way.isChecked())
 
-    def _add_figure(self, title: str, value: float, least: float, most: float, suffix: str, decimals: int = 0) -> None:
+    def _add_number_field(self, title: str, value: float, least: float, most: float, suffix: str, decimals: int = 0) -> None:
         self.figures.append(self.add_field(title, _number(title, value, least, most, suffix, decimals)))
 
     def _fill_others(self, wanted: int | None) -> None:

@@ -60,11 +60,11 @@ def install(context: WindowContext) -> None:
     context.notice_handlers |= {
         "restart": lambda link: faults.act_on("restart", link),
         "resume": lambda link: faults.act_on("resume", link),
-        "heal": lambda link: context.gateway.do(_healing(link)),
+        "heal": lambda link: context.gateway.do(_heal_call(link)),
     }
 
 
-def _healing(link: Link | None) -> Call:
+def _heal_call(link: Link | None) -> Call:
     """Build the command that heals one network link, all of a node's links, or every link in the cluster."""
     if link is not None and link.kind is LinkKind.LINK:
         return call("heal", party(link.node_id), party(link.other_id))
@@ -144,14 +144,14 @@ class _Faults:
             Action(
                 "link.heal",
                 tr("Heal"),
-                lambda: gateway.do(_healing(self._subject())),
+                lambda: gateway.do(_heal_call(self._subject())),
                 menu=MENU,
                 order=90,
                 on=(*_NODE_KINDS, LinkKind.LINK),
                 commands=["heal"],
-                tip=lambda: tip_of("heal", _healing(self._subject()).python),
+                tip=lambda: tip_of("heal", _heal_call(self._subject()).python),
                 why_not=self._why_no_heal,
-                label=lambda: tr_message(_healing(subject).text(self._cluster.node_name)) if (subject := self._subject()) else tr("Heal"),
+                label=lambda: tr_message(_heal_call(subject).text(self._cluster.node_name)) if (subject := self._subject()) else tr("Heal"),
             ),
             Action(
                 "link.heal_all",
@@ -191,7 +191,7 @@ class _Faults:
 
         if (link := self._subject()) is not None and (name.startswith("link.") or link.kind is LinkKind.NODE):
             self.act_on(command, link)
-        elif nodes := self._possible(command):
+        elif nodes := self._eligible_nodes(command):
             from kafkalab.ui.features.faults.dialogs import NodeDialog
 
             dialog = NodeDialog(self._context, label().removesuffix("…"), nodes)
@@ -203,7 +203,7 @@ class _Faults:
         link, node = self._context.selection.link, self._context.node
         return link if link is not None and link.kind is LinkKind.LINK else None if node is None else node.link
 
-    def _possible(self, command: str) -> list[Node]:
+    def _eligible_nodes(self, command: str) -> list[Node]:
         nodes = sorted(self._cluster.nodes.values(), key=lambda node: (not node.is_broker, node.node_id))
         return [node for node in nodes if not self._why_not(command, node)]
 
@@ -227,7 +227,7 @@ class _Faults:
         # A partition or quorum without a leader does not identify a node. Do not prompt for a node in that case, because the choices would
         # be unrelated to the selection.
         link = self._context.selection.link
-        may_ask = (link is None or link.kind not in _NODE_KINDS) and self._possible(command)
+        may_ask = (link is None or link.kind not in _NODE_KINDS) and self._eligible_nodes(command)
         return "" if may_ask else tr("Select a broker, a controller or a partition first.")
 
     def _why_no_heal(self) -> str:

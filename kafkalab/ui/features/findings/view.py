@@ -55,7 +55,7 @@ class FindingsView(StageView):
         self._context = context
         empty = EmptyState(tr("No findings. KafkaLab analyzes your clients' requests and lists problems and suggested fixes here."))
         self.panel = TablePanel(context, "findings", tr("Findings"), COLUMNS, lambda finding: finding.key, widths=WIDTHS, empty=empty)
-        self.panel.current_changed.connect(self._show_chosen)
+        self.panel.current_changed.connect(self._show_selected)
         self.box = DiagnosisBox()
         self.box.action_requested.connect(context.take_notice_action)
         column = stage_column(self)
@@ -67,8 +67,8 @@ class FindingsView(StageView):
         self.panel.set_rows(self._context.cluster.findings)
         if self.panel.current is None:
             self.panel.table.setCurrentIndex(self.panel.model.index(0, 0))
-        self._show_chosen()
+        self._show_selected()
 
-    def _show_chosen(self) -> None:
+    def _show_selected(self) -> None:
         self.box.show_diagnosis(Diagnosis.of_finding(self.panel.current))
         self.box.refuse_commands(self._context.gateway.why_not())

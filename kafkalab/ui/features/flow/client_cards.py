@@ -67,7 +67,7 @@ def group_height(group: ConsumerGroup, member_height: float) -> float:
 def add_group(drawing: Drawing, group: ConsumerGroup, box: Box, member_height: float, measure: Measure) -> dict[Consumer, Box]:
     """Add a group's card, and return the boxes of its members."""
     is_troubled = group.tone is Tone.WARN
-    remark = _lag_words(group.lag)
+    remark = _lag_text(group.lag)
     head = box.inset(PADDING).line(box.y + GROUP_HEAD / 2 + 1, 22)
     split = head.right - measure(remark, BODY) - 6
     drawing.add(
@@ -78,7 +78,7 @@ def add_group(drawing: Drawing, group: ConsumerGroup, box: Box, member_height: f
     if is_troubled:
         drawing.add(*pill((box.x + box.width / 2, box.y - 5), group.note, "warn", measure))
     if group.group_id:
-        description = " · ".join(filter(None, (group.group_id, group.note, _lag_words(group.lag))))
+        description = " · ".join(filter(None, (group.group_id, group.note, _lag_text(group.lag))))
         drawing.targets.append(Target(head.inset(-4), Link.group(group.group_id), description))
     first = Box(box.x + 10, box.y + GROUP_HEAD, box.width - 20, member_height)
     if not group.members:
@@ -90,7 +90,7 @@ def add_group(drawing: Drawing, group: ConsumerGroup, box: Box, member_height: f
 
 
 def _add_member(drawing: Drawing, member: Consumer, box: Box, measure: Measure) -> None:
-    remark = tr("idle") if member.is_idle else _lag_words(member.lag)
+    remark = tr("idle") if member.is_idle else _lag_text(member.lag)
     inner, spacing = box.inset(10), min(box.height / 5, 10)
     top = inner.line(box.middle - spacing)
     split = top.right - measure(remark, SMALL) - 6
@@ -105,5 +105,5 @@ def _add_member(drawing: Drawing, member: Consumer, box: Box, measure: Measure) 
     drawing.targets.append(Target(box, member.link, " · ".join(filter(None, (member.name, member.detail, remark)))))
 
 
-def _lag_words(lag: int) -> str:
+def _lag_text(lag: int) -> str:
     return "" if lag < 0 else tr("lag {lag}").format(lag=format_count(lag))

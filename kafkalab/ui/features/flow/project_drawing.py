@@ -59,7 +59,7 @@ class ProjectDrawing:
         right = max((box.right for box in self.boxes.values()), default=0)
         self.drawing = Drawing(right + 6, max((box.bottom for box in self.boxes.values()), default=0) + TOP)
         self._add_arrows()
-        for edge in sorted(graph.edges, key=lambda edge: not self._is_troubled(edge)):
+        for edge in sorted(graph.edges, key=lambda edge: not self._has_problem(edge)):
             self._add_label(edge)
         for slot, box in sorted(self.boxes.items(), key=lambda item: item[1]):
             if slot.height:
@@ -113,7 +113,7 @@ class ProjectDrawing:
     def _is_running(self, edge: EdgeId) -> bool:
         return all(self._graph.nodes[end].is_active for end in edge if end.kind != "topic")
 
-    def _is_troubled(self, edge: EdgeId) -> bool:
+    def _has_problem(self, edge: EdgeId) -> bool:
         traffic = self._graph.edges[edge]
         return bool(traffic.warning) or (traffic.is_behind and self._is_running(edge))
 
@@ -123,7 +123,7 @@ class ProjectDrawing:
             first, *waypoints, last = (self.boxes[slot] for slot in chain)
             points = (first.right, starts[edge]), *((x, box.y) for box in waypoints for x in (box.x, box.right)), (last.x, ends[edge])
             arrow = Arrow(points, "ok" if edge[0].kind == "topic" else "accent", thickness_for(self._graph.edges[edge].rate))
-            if self._is_troubled(edge):
+            if self._has_problem(edge):
                 arrow = arrow._replace(color="warn", thickness=max(arrow.thickness, 2.2))
             elif not self._is_running(edge):
                 arrow = arrow._replace(color="muted", is_dashed=True)
@@ -133,7 +133,7 @@ class ProjectDrawing:
             self.drawing.connect(edge, arrow if edge in self._lit_edges else arrow._replace(opacity=FADED))
 
     def _add_label(self, edge: EdgeId) -> None:
-        traffic, arrow, is_troubled = self._graph.edges[edge], self.drawing.arrows[edge], self._is_troubled(edge)
+        traffic, arrow, is_troubled = self._graph.edges[edge], self.drawing.arrows[edge], self._has_problem(edge)
         text = traffic.lag_words if traffic.shows_lag else traffic.rate_words
         if is_troubled:
             text = f"▲ {text}".strip()

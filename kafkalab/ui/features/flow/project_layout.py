@@ -52,7 +52,7 @@ def place(graph: ProjectGraph, previous: Placement) -> Placement:
     full layout.
     """
     edges = sorted(graph.edges)
-    placement = _assign_columns(edges, _cycle_closers(edges))
+    placement = _assign_columns(edges, _back_edges(edges))
     if max(placement.columns.values(), default=0) >= COLUMNS_MAX or any(node.members for node in graph.nodes.values()):
         writers = {start for start, _ in edges if start.kind != "topic"}
         placement = _assign_columns(edges, {edge for edge in edges if edge[1] in writers})
@@ -81,7 +81,7 @@ def place(graph: ProjectGraph, previous: Placement) -> Placement:
     return placement
 
 
-def _cycle_closers(edges: list[EdgeId]) -> set[EdgeId]:
+def _back_edges(edges: list[EdgeId]) -> set[EdgeId]:
     """Return the back edges of a depth-first search that starts at the graph's sources."""
     successors: defaultdict[NodeId, list[NodeId]] = defaultdict(list)
     for start, end in edges:

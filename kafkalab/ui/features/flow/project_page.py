@@ -41,10 +41,10 @@ class ProjectPage(QWidget):
         zoom_out.clicked.connect(lambda: view.zoom(-1, QRectF(view.rect()).center()))
         zoom_in.clicked.connect(lambda: view.zoom(1, QRectF(view.rect()).center()))
         fit.clicked.connect(view.fit)
-        view.refreshed.connect(self._update_head)
-        self._update_head()
+        view.refreshed.connect(self._update_header)
+        self._update_header()
 
-    def _update_head(self) -> None:
+    def _update_header(self) -> None:
         view = self.view
         if view.opened_bundle is not None:
             self.note.set_text(view.opened_bundle.title)

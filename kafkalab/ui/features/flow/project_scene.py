@@ -197,7 +197,7 @@ def _add_application(
     if len(graph.edges) > edge_count or warnings:
         warning = tr_message(warnings[0].title) if warnings else ""
         if application.is_running and not warning:
-            warning = _behind_words(behind_ms)
+            warning = _time_lag_text(behind_ms)
         graph.nodes[key] = ProjectNode(
             application.name, _application_detail(cluster, application), warning, is_active=application.is_running
         )
@@ -250,7 +250,7 @@ def _add_group(
     if lags:
         state = trn("{n} member", "{n} members", len(group.members)) if group.standing == "Stable" else group.sign.word
         detail = " · ".join(filter(None, (_group_kind(cluster, group).word, state, application)))
-        graph.nodes[key] = ProjectNode(group.group_id, detail, _behind_words(behind_ms), is_active=bool(group.members))
+        graph.nodes[key] = ProjectNode(group.group_id, detail, _time_lag_text(behind_ms), is_active=bool(group.members))
 
 
 class _GroupKind(NamedTuple):
@@ -277,5 +277,5 @@ def _behind_ms(cluster: ClusterModel, groups: Iterable[Group]) -> dict[str, floa
     return found
 
 
-def _behind_words(behind_ms: Mapping[str, float]) -> str:
+def _time_lag_text(behind_ms: Mapping[str, float]) -> str:
     return tr("{span} behind").format(span=format_span(max(behind_ms.values()))) if behind_ms else ""

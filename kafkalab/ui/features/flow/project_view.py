@@ -114,17 +114,17 @@ class ProjectView(Canvas):
         if previous.arranged and self._placement.arranged != previous.arranged:
             self._rearranged_ms = self.model.now_ms
 
-    def _pointed(self) -> NodeId | None:
+    def _highlighted_node(self) -> NodeId | None:
         region = self._focus if self._uses_keyboard and self.hasFocus() else self._hover
         link = self.selection if region is None else region.link
         return next((key for key in self.graph.nodes if link is not None and (key.kind, key.name) == (link.kind.value, link.name)), None)
 
     def _draw(self) -> None:
-        if self.is_displayed and (state := (self.graph, self.size(), self._pointed())) != self._drawn:
+        if self.is_displayed and (state := (self.graph, self.size(), self._highlighted_node())) != self._drawn:
             self._drawn = state
             # A tall graph is scaled down to fit the view. Lay it out wider, so that it still fills the view's width.
             width = self.width() / self._scale_to_fit(self.width(), self._placement.height + 2 * TOP)
-            self.set_drawing(ProjectDrawing(self.graph, self._placement, int(width), self._pointed(), measure_text).drawing)
+            self.set_drawing(ProjectDrawing(self.graph, self._placement, int(width), self._highlighted_node(), measure_text).drawing)
 
     def selection_changed(self) -> None:
         self._draw()

@@ -94,7 +94,7 @@ class RecordFeed(QObject):
     def _start(self) -> None:
         assert self._query is not None
         self._reads_left -= 1
-        work, take = partial(self._read, self._query, self.trace), partial(self._take, self._query)
+        work, take = partial(self._read, self._query, self.trace), partial(self._apply_result, self._query)
         self._job = self._context.jobs.start(work, owner=self, on_result=take, on_end=self._ended)
 
     def _read(self, query: Query, trace: Transfers, job: Job) -> _Result:
@@ -116,7 +116,7 @@ class RecordFeed(QObject):
                     cells.append((partition, logs.read_records(node_id, query.topic, partition, offsets.start, offsets.stop).cells))
         return _Result(transfers, trace, cells, (time.thread_time() - started_s) * 1000)
 
-    def _take(self, query: Query, result: _Result) -> None:
+    def _apply_result(self, query: Query, result: _Result) -> None:
         self._timer.setInterval(round(min(max(PAUSE_MS, PAUSE_PER_WORK * result.cpu_ms), PAUSE_MAX_MS)))
         for partition, cells in result.cells:
             self.known.add(query.topic_id, partition, cells)

@@ -124,7 +124,7 @@ class TopicView(Canvas):
         super().set_reduce_motion(reduce)
         self.refresh()
 
-    def _pointed(self) -> Link | None:
+    def _highlighted_link(self) -> Link | None:
         link = self.selection if self._hover is None else self._hover.link
         is_shown = link is not None and link.kind in (LinkKind.REPLICA, LinkKind.GROUP) and self.regions.of(link) is not None
         return link if is_shown else None
@@ -144,7 +144,7 @@ class TopicView(Canvas):
             followed=None if journey is None or journey.is_lost else (journey.partition, journey.offset),
             followed_routes=frozenset() if journey is None else journey.routes,
             user_partitions=frozenset(mark.route.partition for mark in self.marks if mark.route.peer == USER),
-            pointed=self._pointed(),
+            pointed=self._highlighted_link(),
             highlighted_column=self.highlighted_column,
         )
         if (scene, state) != (self.placed.scene, self.placed.state):

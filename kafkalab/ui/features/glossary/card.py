@@ -53,7 +53,7 @@ class TermCard(QFrame):
         self._name, self._text, self._remark = label("", "strong"), label(wrap=True), label("", "muted", wrap=True)
         self.link = LinkLabel("")
         self.link.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self.link.clicked.connect(self._follow)
+        self.link.clicked.connect(self._open_link)
         self._column = vbox(self._name, self._text, self._remark, self.link, on=self, margins=(12, 9, 12, 9), spacing=5)
         self.setProperty("role", "term")
         self._watch = QTimer(self, interval=LOOK_MS)
@@ -116,7 +116,7 @@ class TermCard(QFrame):
         self._watch.stop()
         self.hide()
 
-    def _follow(self) -> None:
+    def _open_link(self) -> None:
         self._close()
         if self._lead is not None:
             self._lead.follow()
@@ -135,7 +135,7 @@ class TermCard(QFrame):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Follow the link when Return is pressed, and close the card on Escape."""
         if event.key() in PRESS_KEYS:
-            self._follow()
+            self._open_link()
         elif event.key() == Qt.Key.Key_Escape:
             self._close()
         else:

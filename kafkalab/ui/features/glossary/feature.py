@@ -20,7 +20,7 @@ from kafkalab.ui.widgets.term_places import TermAsked, TermGuide, show_term
 def install(context: WindowContext) -> None:
     """Install the feature. The card is created on first use."""
     TermGuide(context.window).asked.connect(partial(_show_card, context))
-    context.palette_sources.append(partial(_concepts, context))
+    context.palette_sources.append(partial(_palette_entries, context))
     page = glossary_page(current_language())
     context.registry.add(Action("help.glossary", tr("Glossary"), lambda: context.help_requested.emit(page), menu="Help", order=10))
 
@@ -29,10 +29,10 @@ def _show_card(context: WindowContext, asked: TermAsked) -> None:
     window = asked.widget.window()
     if (term := glossary(current_language()).get(asked.term_id)) is not None:
         # Omit the link in a modal dialog, because the dialog would block whatever the link opens.
-        card_of(window).explain(term, None if window.isModal() else _lead(context, term), asked)
+        card_of(window).explain(term, None if window.isModal() else _related_link(context, term), asked)
 
 
-def _lead(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
+def _related_link(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
     if term.page:
         return TermLead(tr("More in the manual"), partial(context.help_requested.emit, term.page))
     lessons = lessons_of(context)
@@ -41,7 +41,7 @@ def _lead(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
     return TermLead(tr("Lesson: {title}").format(title=lessons.title_of(term.lesson)), partial(lessons.open, term.lesson))
 
 
-def _concepts(context: WindowContext) -> Iterator[PaletteEntry]:
+def _palette_entries(context: WindowContext) -> Iterator[PaletteEntry]:
     """Yield a command palette entry for each glossary term. An entry can be found by the term's name in any language, because Korean users
     also use the English Kafka terms.
     """

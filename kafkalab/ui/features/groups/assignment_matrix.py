@@ -41,7 +41,7 @@ def moves_of(member: GroupMemberLevel) -> tuple[list[tuple[str, int]], list[tupl
     return sorted({*member.assignment} - {*member.target}), sorted({*member.target} - {*member.assignment})
 
 
-def _listed(partitions: Iterable[tuple[str, int]]) -> str:
+def _format_partitions(partitions: Iterable[tuple[str, int]]) -> str:
     return ", ".join(f"{topic}-{number}" for topic, number in sorted(partitions))
 
 
@@ -98,10 +98,14 @@ class AssignmentMatrix(QWidget):
     def describe_member(self, member: GroupMemberLevel) -> str:
         """Describe a member's row as text."""
         name = member_name(member)
-        owned = _listed(member.assignment) if member.assignment else tr("{state}, no partition assigned").format(state=self._unassigned)
+        owned = (
+            _format_partitions(member.assignment)
+            if member.assignment
+            else tr("{state}, no partition assigned").format(state=self._unassigned)
+        )
         given_up, awaited = moves_of(member)
         moves = ((tr("revoking {partitions}"), given_up), (tr("waiting for {partitions}"), awaited))
-        return "; ".join([f"{name}: {owned}", *(words.format(partitions=_listed(moved)) for words, moved in moves if moved)])
+        return "; ".join([f"{name}: {owned}", *(words.format(partitions=_format_partitions(moved)) for words, moved in moves if moved)])
 
     def unowned(self) -> list[TopicPartition]:
         """Partitions that are assigned to no member."""

@@ -13,12 +13,12 @@ class ChosenGroup:
     def __init__(self, context: WindowContext) -> None:
         self._cluster = context.cluster
         self._group_id = ""
-        context.selection.changed.connect(self._follow)
+        context.selection.changed.connect(self._on_selection_changed)
 
     def __call__(self) -> Group | None:
         groups = self._cluster.groups
         return groups.get(self._group_id) or groups.get(min(groups, default=""))
 
-    def _follow(self, link: Link | None) -> None:
+    def _on_selection_changed(self, link: Link | None) -> None:
         if link is not None and link.kind is LinkKind.GROUP:
             self._group_id = link.name

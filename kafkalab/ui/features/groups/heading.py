@@ -31,10 +31,12 @@ def group_heading(context: WindowContext, group: Group | None) -> Heading:
 def diagnose(cluster: ClusterModel, link: Link) -> Diagnosis | None:
     """Diagnose why a group is not making progress. Checks cluster faults first, then findings, then the group's state."""
     group, why = cluster.groups[link.name], NoticeAction(tr("Why?"), "why", link)
-    return most_severe(_of_fault(cluster, group, why), Diagnosis.of_finding(of_group(cluster, link.name)), _of_state(cluster, group, why))
+    return most_severe(
+        _diagnose_fault(cluster, group, why), Diagnosis.of_finding(of_group(cluster, link.name)), _diagnose_state(cluster, group, why)
+    )
 
 
-def _of_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
+def _diagnose_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
     name = group.group_id
     if group.is_orphaned:
         whole = Diagnosis.of_notice(cluster.notice) or Diagnosis("", actions=(why,))
@@ -49,14 +51,14 @@ def _of_fault(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnos
     return None
 
 
-def _of_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
+def _diagnose_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnosis | None:
     """Diagnose a group using only its state. This also works for an attached cluster, where no requests are captured."""
     name = group.group_id
     if group.is_rebalancing and 0 <= group.rebalance_began_ms <= cluster.now_ms - LONG_REBALANCE_MS:
         span = format_span(cluster.now_ms - group.rebalance_began_ms)
         return Diagnosis(tr("{group} has been rebalancing for {span}.").format(group=name, span=span), tr_message(group.cause), (why,))
     if not group.members:
-        return _without_members(cluster, group)
+        return _diagnose_empty(cluster, group)
     read = [(place, partition) for tp, place in group.partitions.items() if (partition := cluster.partition(*tp)) is not None]
     for place, partition in read:
         if partition.is_held_long and place.committed == partition.last_stable_offset:
@@ -78,7 +80,7 @@ def _of_state(cluster: ClusterModel, group: Group, why: NoticeAction) -> Diagnos
     return None
 
 
-def _without_members(cluster: ClusterModel, group: Group) -> Diagnosis | None:
+def _diagnose_empty(cluster: ClusterModel, group: Group) -> Diagnosis | None:
     """Diagnose an empty group. Lag covers only partitions with committed offsets, so partitions without a commit are listed separately."""
     topics = (cluster.topics[name] for name in {tp.topic for tp in group.partitions} if name in cluster.topics)
     unread = [
@@ -110,7 +112,7 @@ def group_line(group: Group, now_ms: float) -> str:
         group.sign.word,
         trn("{n} member", "{n} members", len(group.members)) + (f" ({idle} {group.unassigned_word})" if idle else ""),
         group.epoch_words if group.generation >= 0 else "",
-        _protocol_words(group),
+        _protocol_text(group),
         coordinator.format(id=group.coordinator_id) if group.coordinator_id >= 0 else "",
     ]
     # Check ``since_ms``, which is unset for an external cluster because such a cluster does not report when a rebalance started.
@@ -121,7 +123,7 @@ def group_line(group: Group, now_ms: float) -> str:
     return join_terms(parts, " · ")
 
 
-def _protocol_words(group: Group) -> str:
+def _protocol_text(group: Group) -> str:
     if group.group_type == "streams":
         return tr("streams protocol, {assignor}").format(assignor=group.protocol)
     if group.is_share_type:

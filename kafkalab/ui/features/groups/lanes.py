@@ -77,57 +77,61 @@ class _Analysis:
         self._arrivals = [(at_ms, step.member_id) for at_ms, step in rebalance.steps if step.phase != "active"]
         self._owners: defaultdict[Partition, list[tuple[float, float, str]]] = defaultdict(list)
         for member_id in self._steps:
-            for start_ms, end_ms, owned in self._stretches(member_id, lambda step: tuple(sorted(step.owned))):
+            for start_ms, end_ms, owned in self._periods(member_id, lambda step: tuple(sorted(step.owned))):
                 for partition in owned:
                     self._owners[partition].append((start_ms, end_ms, member_id))
 
     def spans(self) -> list[Span]:
         members = sorted(self._steps, key=self._names.__getitem__)
-        spans = [span for member_id in members for span in (*self._holds(member_id), *self._joins(member_id), *self._handovers(member_id))]
+        spans = [
+            span
+            for member_id in members
+            for span in (*self._ownership_spans(member_id), *self._join_spans(member_id), *self._reconciliation_spans(member_id))
+        ]
         return [span for span in (*spans, *self._gaps()) if span.start_ms < span.end_ms]
 
-    def _stretches(self, member_id: str, value_of: Callable[[MemberStep], T]) -> Iterator[tuple[float, float, T]]:
+    def _periods(self, member_id: str, value_of: Callable[[MemberStep], T]) -> Iterator[tuple[float, float, T]]:
         """Yield (start, end, value) for each period in which ``value_of`` was constant for a member."""
         runs = [(next(run)[0], value) for value, run in groupby(self._steps[member_id], key=lambda pair: value_of(pair[1]))]
         for (start_ms, value), end_ms in zip(runs, [*(at_ms for at_ms, _ in runs[1:]), inf], strict=True):
             yield start_ms, end_ms, value
 
-    def _silences(self, member_id: str) -> list[tuple[float, float]]:
+    def _silent_periods(self, member_id: str) -> list[tuple[float, float]]:
         return [(at_ms - step.silent_ms, at_ms) for at_ms, step in self._steps[member_id] if step.silent_ms]
 
     def _alive_until(self, member_id: str, end_ms: float) -> float:
         """Return the last time the member was alive, capped at ``end_ms``. If the member stopped sending heartbeats before then, this is
         the time of its last heartbeat.
         """
-        return next((since_ms for since_ms, until_ms in self._silences(member_id) if since_ms < end_ms <= until_ms), end_ms)
+        return next((since_ms for since_ms, until_ms in self._silent_periods(member_id) if since_ms < end_ms <= until_ms), end_ms)
 
-    def _holds(self, member_id: str) -> Iterator[Span]:
+    def _ownership_spans(self, member_id: str) -> Iterator[Span]:
         name = self._names[member_id]
-        for start_ms, end_ms, owned in self._stretches(member_id, lambda step: tuple(sorted(step.owned))):
+        for start_ms, end_ms, owned in self._periods(member_id, lambda step: tuple(sorted(step.owned))):
             if owned:
                 yield Span(name, "holds", start_ms, self._alive_until(member_id, end_ms), partition_words(owned), owned)
         last, ended_ms = self._steps[member_id][-1][1], self._rebalance.ended_ms
         if ended_ms is not None and last.phase == "active" and not last.owned:
             yield Span(name, "holds", ended_ms, inf, tr("no partitions"))
-        for since_ms, until_ms in self._silences(member_id):
+        for since_ms, until_ms in self._silent_periods(member_id):
             yield Span(name, "silent", since_ms, until_ms, tr("no heartbeat, but still a member"))
 
-    def _joins(self, member_id: str) -> Iterator[Span]:
+    def _join_spans(self, member_id: str) -> Iterator[Span]:
         """Yield the periods in which a member waits under the classic protocol. The member first waits for all other members to join or
         leave. It then waits for the leader's assignment.
         """
         name = self._names[member_id]
-        for start_ms, end_ms, is_joining in self._stretches(member_id, lambda step: step.phase == "joining"):
+        for start_ms, end_ms, is_joining in self._periods(member_id, lambda step: step.phase == "joining"):
             if not is_joining:
                 continue
             if self._rebalance.is_delayed:
                 yield Span(name, "waits", start_ms, end_ms, tr("waiting for the first assignment (group.initial.rebalance.delay.ms)"))
             elif not self._is_assigned_at(member_id, end_ms) and (late := self._not_joined_before(end_ms)):
-                yield Span(name, "waits", start_ms, end_ms, self._waits_for(late))
+                yield Span(name, "waits", start_ms, end_ms, self._waiting_text(late))
             else:
                 others = (arrival for arrival in reversed(self._arrivals) if start_ms <= arrival[0] <= end_ms and arrival[1] != member_id)
                 last_ms, last = next(others, (start_ms, member_id))
-                yield Span(name, "waits", start_ms, last_ms, self._waits_for([last]))
+                yield Span(name, "waits", start_ms, last_ms, self._waiting_text([last]))
                 yield Span(name, "waits", last_ms, end_ms, tr("waiting for the assignment"))
 
     def _is_assigned_at(self, member_id: str, at_ms: float) -> bool:
@@ -137,12 +141,12 @@ class _Analysis:
         phases = {step.member_id: step.phase for steps in self._steps.values() for step_ms, step in steps if step_ms < at_ms}
         return [member_id for member_id, phase in phases.items() if phase == "active"]
 
-    def _handovers(self, member_id: str) -> Iterator[Span]:
+    def _reconciliation_spans(self, member_id: str) -> Iterator[Span]:
         """Yield the periods in which a member waits under KIP-848. The member first waits for its target partitions to be released by their
         current owners. It then receives those partitions with its next heartbeat.
         """
         name = self._names[member_id]
-        for start_ms, end_ms, awaited in self._stretches(member_id, lambda step: tuple(sorted(set(step.target or ()) - set(step.owned)))):
+        for start_ms, end_ms, awaited in self._periods(member_id, lambda step: tuple(sorted(set(step.target or ()) - set(step.owned)))):
             if not awaited:
                 continue
             held = [
@@ -152,10 +156,10 @@ class _Analysis:
                 if ownership[0] < end_ms and ownership[1] > start_ms
             ]
             free_ms = min(end_ms, max((until_ms for _, until_ms, _ in held), default=start_ms))
-            yield Span(name, "waits", start_ms, free_ms, self._waits_for({owner for _, _, owner in held}), awaited)
+            yield Span(name, "waits", start_ms, free_ms, self._waiting_text({owner for _, _, owner in held}), awaited)
             yield Span(name, "waits", free_ms, end_ms, tr("waiting for its next heartbeat"), awaited)
 
-    def _waits_for(self, members: Iterable[str]) -> str:
+    def _waiting_text(self, members: Iterable[str]) -> str:
         return tr("waiting for {members}").format(members=join_names(sorted(self._names[member] for member in members)))
 
     def _gaps(self) -> Iterator[Span]:

@@ -77,7 +77,7 @@ class GroupsView(StageView):
         self._matrix = AssignmentMatrix()
         self._matrix.selected.connect(selection.select)
         self._matrix.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
-        self._matrix.customContextMenuRequested.connect(self._menu)
+        self._matrix.customContextMenuRequested.connect(self._request_context_menu)
         matrix_scroll = QScrollArea()
         matrix_scroll.setAccessibleName(tr("Partition assignments by member"))
         matrix_scroll.setWidget(self._matrix)
@@ -258,7 +258,7 @@ class GroupsView(StageView):
             self._stale = True
         super().showEvent(event)
 
-    def _menu(self, position: QPoint) -> None:
+    def _request_context_menu(self, position: QPoint) -> None:
         partition = self._matrix.partition_at(position.x())
         link = Link.group(self._group_id) if partition is None else Link.of_partition(*partition)
         self.context_requested.emit(link, self._matrix.mapToGlobal(position))

@@ -135,15 +135,15 @@ class OffsetsTab(StageView):
         column.addWidget(self._tool_row)
         self.form.changed.connect(self._read_form)
         self.form.field.returnPressed.connect(self.button.click)
-        self.button.clicked.connect(self._press)
-        self.table.menu_opening.connect(self._offer_entries)
+        self.button.clicked.connect(self._on_reset_clicked)
+        self.table.menu_opening.connect(self._fill_menu)
         context.selection.changed.connect(self._refresh_when_seen)
         context.undo.replayed.connect(self._read_form)
 
     def apply(self, changes: ChangeSet) -> None:
         """Apply model changes. A pending reset runs even while the tab is hidden."""
         if not self._context.is_past:
-            self._start_waiting()
+            self._start_pending_resets()
         super().apply(changes)
 
     def refresh(self) -> None:
@@ -247,7 +247,7 @@ class OffsetsTab(StageView):
                 rows.append(OffsetRow(tp, committed, -1, range(partition.log_start_offset, end), done))
         return rows
 
-    def _offer_entries(self, menu: QMenu, index: QModelIndex) -> None:
+    def _fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
         context, row = self._context, self.table.shown.rows[index.row()]
         menu.addAction(
             tr("Show records from here"),
@@ -264,15 +264,15 @@ class OffsetsTab(StageView):
 
     # --- carrying out ----------------------------------------------------------------------------
 
-    def _press(self) -> None:
+    def _on_reset_clicked(self) -> None:
         if self._waiting.pop(self._group_id, None) is not None:
             self._read_form()
         elif self._reset is not None:
             self._waiting[self._group_id] = self._reset = self._reset.as_previewed(self._changes)
-            self._start_waiting()
+            self._start_pending_resets()
             self._show()
 
-    def _start_waiting(self) -> None:
+    def _start_pending_resets(self) -> None:
         for group_id, reset in list(self._waiting.items()):
             if (group := self._context.cluster.groups.get(group_id)) is None:
                 del self._waiting[group_id]

@@ -72,7 +72,7 @@ class RebalancesTab(StageView):
             self.plot.show_spans(self.spans, shown.began_ms)
             self.cause.set_text(tr("Cause: {cause}").format(cause=cause_of(shown)))
         self.plot.show_until(self._cluster.now_ms if shown.ended_ms is None else shown.ended_ms)
-        self.title.set_text(f"{group.group_id} · {place + 1} / {len(history)} · {self._facts(group, shown)}")
+        self.title.set_text(f"{group.group_id} · {place + 1} / {len(history)} · {self._summary_text(group, shown)}")
 
     def facts_table(self) -> QAbstractItemModel:
         """Return the rebalance timeline as a table, for export."""
@@ -82,7 +82,7 @@ class RebalancesTab(StageView):
         ]
         return text_table((tr("Member"), tr("Since"), tr("Until"), tr("State")), rows)
 
-    def _facts(self, group: Group, shown: Rebalance) -> str:
+    def _summary_text(self, group: Group, shown: Rebalance) -> str:
         change = tr("epoch {old} → {new}") if group.is_consumer_type else tr("generation {old} → {new}")
         if shown.ended_ms is None:
             return tr("in progress")

@@ -38,7 +38,7 @@ class RecordTimes(QObject):
         self._history = context.player.history
         self._tracker = self._history.live.group_tracker
         self._due: list[tuple[Place, int, int]] = []
-        context.changed.connect(self._ask_if_due)
+        context.changed.connect(self._fetch_if_due)
 
     @cached_property
     def _query(self) -> Query:
@@ -47,20 +47,20 @@ class RecordTimes(QObject):
 
         return Query(self._context, self, lambda _: None)
 
-    def _ask_if_due(self) -> None:
+    def _fetch_if_due(self) -> None:
         stage = self._context.stage
         is_wanted = not self._context.is_past and (stage.current == GROUP or stage.tab.key == "groups")
         if is_wanted != self._tracker.is_fetching_times:
             self._history.edit(partial(_set_fetching, is_wanted))
         if not is_wanted or not self._query.is_due(ASK_INTERVAL_S):
             return
-        if due := self._due or self._without_times(list(self._cluster.groups.values())):
+        if due := self._due or self._missing_timestamps(list(self._cluster.groups.values())):
             self._due = due[FETCHES_MAX:]
             self._query.ask(
                 lambda client: _record_times(client, due[:FETCHES_MAX]), lambda times: self._history.edit(partial(_add_times, times))
             )
 
-    def _without_times(self, groups: list[Group]) -> list[tuple[Place, int, int]]:
+    def _missing_timestamps(self, groups: list[Group]) -> list[tuple[Place, int, int]]:
         """List the committed offsets whose record timestamp still has to be fetched. Each entry includes the partition's log
         start offset.
         """

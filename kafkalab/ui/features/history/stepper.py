@@ -36,8 +36,8 @@ class Stepper(QObject):
         """The index of the last step completed at the playback position."""
         self._frames_left = 0
         self._timer = QTimer(self, singleShot=True)
-        self._timer.timeout.connect(self._glide)
-        player.played.connect(self._follow)
+        self._timer.timeout.connect(self._animate_step)
+        player.played.connect(self._sync_with_player)
         player.pace_changed.connect(self.pause)
 
     @property
@@ -74,7 +74,7 @@ class Stepper(QObject):
         self._frames_left = frames_left
         self._timer.start(pause_ms)
 
-    def _glide(self) -> None:
+    def _animate_step(self) -> None:
         # Stop at the end of the loaded history, which may not include the last steps while the file is still loading.
         left_ms = min(self._steps[self.index + 1].moment_ms, self._player.history.end_ms) - self._player.at_ms
         if self._frames_left > 1 and left_ms > self._frames_left:
@@ -86,7 +86,7 @@ class Stepper(QObject):
             self._wait(READING_MS, GLIDE_FRAMES)
             self.changed.emit()
 
-    def _follow(self) -> None:
+    def _sync_with_player(self) -> None:
         if (index := self._index_at(self._player.at_ms)) != self.index:
             self.index = index
             self.changed.emit()

@@ -75,7 +75,7 @@ class JarsDialog(FormDialog):
         worker = tr("KafkaLab runs the official Kafka Connect, a Java application that requires {size} MB of JARs.")
         example = tr("KafkaLab runs Kafka's official WordCount demo, a Java application that requires {size} MB of JARs.")
         self.body.addWidget(label((worker if need.kind is JavaKind.CONNECT else example).format(size=need.megabytes), wrap=True))
-        self.folder_button = self.add_button(tr("Use a Kafka installation…"), self._choose_folder)
+        self.folder_button = self.add_button(tr("Use a Kafka installation…"), self._choose_directory)
 
     def execute(self, asked: None) -> None:
         def work(job: Job) -> None:
@@ -105,6 +105,6 @@ class JarsDialog(FormDialog):
         else:
             self.succeed(None)
 
-    def _choose_folder(self) -> None:
+    def _choose_directory(self) -> None:
         if chosen := QFileDialog.getExistingDirectory(self, tr("Choose the Apache Kafka installation directory")):
             self.use_folder(Path(chosen))

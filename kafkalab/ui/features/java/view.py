@@ -62,7 +62,7 @@ class JavaView(StageView):
         self._context = context
         self._model: TableModel[JavaProgram] = TableModel(COLUMNS, lambda process: process.name, lambda process: None, self)
         self.table = RowTable(self._model, tr("Java processes"), widths=(160, 110, 170, 210, 90))
-        self.table.selectionModel().selectionChanged.connect(lambda *_: self._choose())
+        self.table.selectionModel().selectionChanged.connect(lambda *_: self._on_selection_changed())
         self.buttons: Final[dict[str, QPushButton]] = {}
         for command, text in (
             ("kill_java", tr("Kill")),
@@ -72,12 +72,12 @@ class JavaView(StageView):
         ):
             self.buttons[command] = button = QPushButton(text)
             button.setToolTip(visible_lines(tip_of(command, f"lab.{command}(…)")))
-            button.clicked.connect(partial(self._order, command))
+            button.clicked.connect(partial(self._run_command, command))
         self._plugins, self._files = QPushButton(tr("Plugin directory")), QPushButton(tr("File directory"))
         self._plugins.setToolTip(visible_lines(tr("Put each plugin in its own subdirectory, then restart the worker")))
         self._files.setToolTip(visible_lines(tr("File connectors resolve relative paths against this directory")))
-        self._plugins.clicked.connect(lambda: self._open_folder("plugins"))
-        self._files.clicked.connect(lambda: self._open_folder("folder"))
+        self._plugins.clicked.connect(lambda: self._open_directory("plugins"))
+        self._files.clicked.connect(lambda: self._open_directory("folder"))
         self.failure = label("", "error", selectable=True, wrap=True)
         self.filter = QLineEdit(placeholderText=tr("Filter the log"), clearButtonEnabled=True)
         self.filter.setAccessibleName(tr("Filter the log"))
@@ -129,8 +129,8 @@ class JavaView(StageView):
             self.table.selectRow(len(programs) - 1)
         self._show_selected()
 
-    def _choose(self) -> None:
-        self._take_lines([])
+    def _on_selection_changed(self) -> None:
+        self._update_log([])
         self._show_selected()
 
     def _show_selected(self) -> None:
@@ -147,27 +147,27 @@ class JavaView(StageView):
         self._reading = None
         self._read_log()
 
-    def _order(self, command: str, *_: object) -> None:
+    def _run_command(self, command: str, *_: object) -> None:
         if (program := self.selected) is not None:
             self._context.order(call(command, program.name))
 
-    def _open_folder(self, field: str) -> None:
+    def _open_directory(self, field: str) -> None:
         if (program := self.selected) is not None:
             QDesktopServices.openUrl(QUrl.fromLocalFile(getattr(program, field)))
 
     def _read_log(self) -> None:
         context, program = self._context, self.selected
         if program is None or context.is_past:
-            self._take_lines([], tr("The log is only available for a running cluster.") if context.is_past else "")
+            self._update_log([], tr("The log is only available for a running cluster.") if context.is_past else "")
         elif self.isVisible() and (self._reading is None or not self._reading.is_running):
             self._reading = context.jobs.start(
                 lambda job: read_java_log(context.gateway, program.name),
                 owner=self,
-                on_result=self._take_lines,
-                on_error=lambda error: self._take_lines([], reason_of(error)),
+                on_result=self._update_log,
+                on_error=lambda error: self._update_log([], reason_of(error)),
             )
 
-    def _take_lines(self, lines: list[str], why_none: str = "") -> None:
+    def _update_log(self, lines: list[str], why_none: str = "") -> None:
         """Update the log by appending, which is fast and preserves the scroll position and selection."""
         self.log.setPlaceholderText(why_none)
         before, self._lines = self._lines, lines

@@ -62,7 +62,7 @@ def install(context: WindowContext) -> None:
         Action(
             "learn.folder",
             tr("Open lesson directory…"),
-            partial(_ask_for_folder, context),
+            partial(_choose_directory, context),
             menu="File",
             order=20,
             on=[LEARN],
@@ -113,7 +113,7 @@ def _palette_entries(course: LessonCourse) -> Iterator[PaletteEntry]:
         yield PaletteEntry(text.format(title=entry.title), kind, partial(course.start_asked.emit, entry))
 
 
-def _ask_for_folder(context: WindowContext) -> None:
+def _choose_directory(context: WindowContext) -> None:
     course = lessons_of(context)
 
     def take(text: str) -> None:

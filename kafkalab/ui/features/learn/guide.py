@@ -72,7 +72,7 @@ class Guide(QObject):
                 context.registry[action.id].triggered.connect(partial(self._prefill_dialog, action.id))
         self.panel = LessonPanel(context, entry.title, facts_of(self._course, entry))
         self.pointer.way_changed.connect(lambda: self.panel.show_way(self.pointer.way))
-        self.panel.way_clicked.connect(self._follow_way)
+        self.panel.way_clicked.connect(self._on_link_clicked)
         context.frame_changed.connect(self._show_pending_page)
         context.hide_diagnoses(is_mystery)
         page, tab = TABS["log"]
@@ -141,7 +141,7 @@ class Guide(QObject):
         if self._is_page_pending:
             self._show_pending_page()
         else:
-            self._point()
+            self._highlight_control()
 
     def _show_pending_page(self) -> None:
         if not self._is_page_pending or self.view is None:
@@ -152,13 +152,13 @@ class Guide(QObject):
         if step.page and not show_sight(self._context, step.page):
             self._is_page_pending = True
         else:
-            self._point()
+            self._highlight_control()
 
-    def _point(self) -> None:
+    def _highlight_control(self) -> None:
         if (view := self.view) is not None and view.phase is Phase.WORKING and not view.step.is_done:
             self.pointer.point_at(view.step.point.split(), subject_of(view.step.page))
 
-    def _follow_way(self) -> None:
+    def _on_link_clicked(self) -> None:
         """Handle a click on the panel's link: trigger the highlighted action if there is one, and otherwise return to the step's page."""
         target = self.pointer.target
         if target is None or target.action is None:
@@ -185,7 +185,7 @@ class Guide(QObject):
             action(
                 "lesson.next",
                 tr("Next step"),
-                partial(self._command, self._go_on),
+                partial(self._command, self._advance),
                 shortcut="Ctrl+Shift+Return",
                 label=self._next_label,
                 why_not=self._why_not_next,
@@ -197,11 +197,11 @@ class Guide(QObject):
                 label=lambda: tr("Next hint") if self.view is not None and self.panel.hints else tr("Hint"),
                 why_not=when(lambda step: not step.is_done and self.panel.hints < len(step.hints)),
             ),
-            action("lesson.do", tr("Do it for me"), partial(self._command, self._do_it), why_not=when(lambda step: step.can_do)),
+            action("lesson.do", tr("Do it for me"), partial(self._command, self._perform_step), why_not=when(lambda step: step.can_do)),
             action("lesson.show", tr("Show the page for this step"), self._show_step, why_not=when(lambda step: step.page or step.point)),
-            action("lesson.replay", tr("Replay slowly"), self._play_again, why_not=when(lambda step: step.replay)),
-            action("lesson.reveal", tr("Show diagnostics"), self._reveal, why_not=when(lambda _: context.hides_diagnoses)),
-            action("lesson.go_on", tr("Continue"), self._dismiss_surprise, in_palette=False),
+            action("lesson.replay", tr("Replay slowly"), self._replay_step, why_not=when(lambda step: step.replay)),
+            action("lesson.reveal", tr("Show diagnostics"), self._reveal_diagnoses, why_not=when(lambda _: context.hides_diagnoses)),
+            action("lesson.go_on", tr("Continue"), self._dismiss_notice, in_palette=False),
             action("lesson.all_controls", tr("Show all controls"), self._filter_controls, checkable=True),
             action("lesson.tools", tr("Show CLI commands"), lambda: None, checkable=True),
             action(
@@ -251,11 +251,11 @@ class Guide(QObject):
             self._replay.stop()
             give(self.run)
 
-    def _do_it(self, run: GuidedRun) -> None:
+    def _perform_step(self, run: GuidedRun) -> None:
         self.panel.edits.clear()
         run.do_it()
 
-    def _go_on(self, run: GuidedRun) -> None:
+    def _advance(self, run: GuidedRun) -> None:
         if self.view is not None and self.view.phase is Phase.ASKING and self.panel.choice is not None:
             run.answer(self.panel.choice)
         elif self.view is not None and self.panel.form is not None and (self.panel.edits or not self.view.step.can_test):
@@ -273,7 +273,7 @@ class Guide(QObject):
         self.panel.hints += 1
         self._rebuild()
 
-    def _play_again(self) -> None:
+    def _replay_step(self) -> None:
         assert self.view is not None and self.view.step.replay is not None, "the action needs a moment"
         self._show_step(stays=True)
         if self._context.stage.tab.asks_cluster:
@@ -281,10 +281,10 @@ class Guide(QObject):
             show_sight(self._context, ["map"])
         self._replay.play(*self.view.step.replay)
 
-    def _reveal(self) -> None:
+    def _reveal_diagnoses(self) -> None:
         self._context.hide_diagnoses(False)
         self._rebuild()
 
-    def _dismiss_surprise(self) -> None:
+    def _dismiss_notice(self) -> None:
         self.panel.dismissed = () if self.view is None else self.view.surprise
         self._rebuild()

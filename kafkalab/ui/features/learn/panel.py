@@ -115,7 +115,7 @@ class LessonPanel(QWidget):
         parts: list[QWidget] = [self._prose(view.intro)] if view.intro else []
         for number, step in enumerate(view.steps):
             if number == view.index and view.phase is not Phase.FINISHED:
-                parts += self._present(view)
+                parts += self._current_step_widgets(view)
             else:
                 parts += self._done_row(step) if step.is_done else [marked("○", "muted", words(step.title, "muted"))]
         if all(step.is_done for step in view.steps):
@@ -130,7 +130,7 @@ class LessonPanel(QWidget):
 
     # --- parts -----------------------------------------------------------------------------------------
 
-    def _present(self, view: LessonView) -> list[QWidget]:
+    def _current_step_widgets(self, view: LessonView) -> list[QWidget]:
         parts: list[QWidget] = []
         if view.surprise and view.surprise != self.dismissed:
             content = QWidget()
@@ -164,7 +164,7 @@ class LessonPanel(QWidget):
             card.column.addWidget(marked("✕", "error", words(tr_message(view.problem), "")))
         if view.step.point and not view.step.is_done and view.phase is Phase.WORKING:
             self._way_label = label("", "accent", wrap=True)
-            self._way_button = self._flat(tr("Show the page for this step"), self._way_label, self.way_clicked.emit)
+            self._way_button = self._flat_button(tr("Show the page for this step"), self._way_label, self.way_clicked.emit)
             self._way_button.setObjectName("lesson.way")
             card.column.addWidget(self._way_button)
             self.show_way(self._way)
@@ -182,7 +182,7 @@ class LessonPanel(QWidget):
     def _done_row(self, step: StepView) -> list[QWidget]:
         """Build the row for a completed step. Clicking the row shows the step's text."""
         title = marked("✓", "ok", words(step.title, "muted"))
-        row = self._flat(tr("{step}: done").format(step=step.title), title, partial(self._fold, step.id))
+        row = self._flat_button(tr("{step}: done").format(step=step.title), title, partial(self._toggle_step, step.id))
         row.setObjectName(f"step.{step.id}")
         return [row, *(marked("", "", self._prose(text)) for text in (step.text, step.explanation) if text and step.id in self._opened)]
 
@@ -207,7 +207,7 @@ class LessonPanel(QWidget):
         button.clicked.connect(lambda: action.trigger())
         return button
 
-    def _flat(self, name: str, content: QWidget, run: Callable[[], object]) -> WrappingButton:
+    def _flat_button(self, name: str, content: QWidget, run: Callable[[], object]) -> WrappingButton:
         button = WrappingButton(name, content, margins=0)
         button.setProperty("role", "row")
         button.clicked.connect(lambda: run())
@@ -229,7 +229,7 @@ class LessonPanel(QWidget):
     def _edit(self, name: str, value: str) -> None:
         self.edits[name] = value
 
-    def _fold(self, step_id: str) -> None:
+    def _toggle_step(self, step_id: str) -> None:
         self._opened ^= {step_id}
         self._follows_card = False
         self.rebuild()

@@ -70,7 +70,7 @@ ACTION_IDS: Final[Mapping[str, str]] = {**_OF_NODE, **_OF_PROGRAM, **_OF_TOPIC, 
 """Maps the keywords of :data:`kafkalab.lessons.sights.CONTROLS` to action ids."""
 
 
-class _ChoosesSetting(Protocol):
+class _SupportsChooseSetting(Protocol):
     def choose_setting(self, name: str) -> None: ...
 
 
@@ -158,11 +158,11 @@ class Pointer(QObject):
         else:
             self.ring.surround(seen.translated(target.widget.mapTo(window, QPoint())))
         if target is not None and target.entry is not None and isinstance(menu := QApplication.activePopupWidget(), QMenu):
-            self._ring_entry(menu, target.entry)
+            self._highlight_menu_entry(menu, target.entry)
         if self.way != before:
             self.way_changed.emit()
 
-    def _ring_entry(self, menu: QMenu, entry: QAction) -> None:
+    def _highlight_menu_entry(self, menu: QMenu, entry: QAction) -> None:
         if entry in menu.actions() and menu.findChild(Ring, options=Qt.FindChildOption.FindDirectChildrenOnly) is None:
             ring = Ring(menu)
             ring.surround(menu.actionGeometry(entry).adjusted(2, 2, -2, -2))
@@ -179,7 +179,7 @@ class Pointer(QObject):
         elif word == "segments" and (button := _visible(context.stage.findChildren(QAbstractButton, "segments"))) is not None:
             button.setChecked(True)
         elif word == "setting" and context.stage.tab.key == "settings":
-            cast("_ChoosesSetting", context.stage.tab.content()).choose_setting(name)
+            cast("_SupportsChooseSetting", context.stage.tab.content()).choose_setting(name)
 
     def _select_node(self, node: Link) -> None:
         """Select a node without leaving the current page. On a topic page, select one of the node's replicas instead."""
@@ -204,9 +204,9 @@ class Pointer(QObject):
         if word in _OF_PROGRAM:
             return self._tab(*TABS["programs"]) or self._program(name) or self._action(_OF_PROGRAM[word])
         if word in _OF_TOPIC:
-            return self._action(_OF_TOPIC[word]) if stage.current == TOPIC else self._row(self._thing_of(TOPIC))
+            return self._action(_OF_TOPIC[word]) if stage.current == TOPIC else self._row(self._subject_of_page(TOPIC))
         if word in _OTHERS:
-            return self._action(_OTHERS[word]) or self._row(self._home or self._thing_of(GROUP))
+            return self._action(_OTHERS[word]) or self._row(self._home or self._subject_of_page(GROUP))
         return self._tab(*TABS[name]) if word == "tab" else self._widget(word, name)
 
     def _widget(self, word: str, name: str) -> PointedControl | None:
@@ -247,12 +247,12 @@ class Pointer(QObject):
         if (stage.current, stage.tab.key) == (page, key):
             return None
         if (click := stage.tab_row.next_click(page, key)) is None:
-            return self._row(self._thing_of(stage.pages[page].place if stage.pages[page].is_tab else page), title)
+            return self._row(self._subject_of_page(stage.pages[page].place if stage.pages[page].is_tab else page), title)
         bar, index = click
         way = [title] if bar.tabText(index).startswith(title) else [bar.tabText(index), title]
         return PointedControl(bar, way, bar.tabRect(index))
 
-    def _thing_of(self, page: str) -> Link | None:
+    def _subject_of_page(self, page: str) -> Link | None:
         is_home = self._home is not None and self._context.home_of(self._home)[0] == page
         return self._home if is_home else self._context.stage.pages[page].subject or Link.place(CLIENTS)
 

@@ -55,7 +55,7 @@ class Prose(QTextBrowser):
         # Measure on a copy of the document, because Qt layouts query the height for widths other than the displayed width.
         self._measured = self.document().clone(self)
         self._measured.setDocumentMargin(0)
-        self.anchorClicked.connect(self._choose)
+        self.anchorClicked.connect(self._on_link_clicked)
 
     def heightForWidth(self, width: int) -> int:
         self._measured.setTextWidth(width)
@@ -73,7 +73,7 @@ class Prose(QTextBrowser):
             return True
         return super().viewportEvent(event)
 
-    def _choose(self, url: QUrl) -> None:
+    def _on_link_clicked(self, url: QUrl) -> None:
         if (link := url.toString()).startswith(TERM_SCHEME):
             show_term(self, link.removeprefix(TERM_SCHEME), self.cursorRect(), focus=True)
         else:

@@ -29,7 +29,7 @@ class SlowReplay(QObject):
         self._player = player
         self._until_ms: float | None = None
         self._speed_before = player.speed
-        player.played.connect(self._follow)
+        player.played.connect(self._stop_if_finished)
 
     def play(self, from_ms: float, until_ms: float) -> None:
         """Start or restart the replay."""
@@ -47,7 +47,7 @@ class SlowReplay(QObject):
             self._player.set_speed(self._speed_before)
         self._player.go_live()
 
-    def _follow(self) -> None:
+    def _stop_if_finished(self) -> None:
         player = self._player
         if self._until_ms is not None and (not player.is_past or (player.is_playing and player.at_ms >= self._until_ms)):
             self.stop()

@@ -73,7 +73,7 @@ class Shelf(QWidget):
         self._shown, self.tiles = state, {entry.key: self._tile(entry, problems.get(entry.key, "")) for entry in entries}
         parts = groupby(entries, lambda entry: tr_message(PARTS[entry.part]) if self._key == LESSONS else "")
         sections = [(title, [self.tiles[entry.key] for entry in part]) for title, part in parts]
-        self._scroll.setWidget(TileSections(sections, *(self._folder_head() if is_folder else self._head(entries))))
+        self._scroll.setWidget(TileSections(sections, *(self._directory_header() if is_folder else self._head(entries))))
 
     def _tile(self, entry: LessonEntry, problem: str) -> Tile:
         course = self._course
@@ -107,7 +107,7 @@ class Shelf(QWidget):
             row.addWidget(button)
         return [row]
 
-    def _folder_head(self) -> list[Part]:
+    def _directory_header(self) -> list[Part]:
         course, how = self._course, LinkLabel(tr("How to write a lesson"))
         how.clicked.connect(lambda: self._context.show_help("writing-lessons.md"))
         buttons = hbox(ActionButton(self._context.registry["learn.folder"]), spacing=8)

@@ -57,7 +57,7 @@ TABS: Final[Mapping[str, tuple[str, str]]] = {
 """Maps each keyword in :data:`kafkalab.lessons.sights.PAGES` to a page and tab."""
 
 
-class _FiltersZnodes(Protocol):
+class _SupportsZnodeFilter(Protocol):
     def filter_znodes(self, words: str) -> None: ...
 
 
@@ -114,5 +114,5 @@ def show_sight(context: WindowContext, words: Sequence[str]) -> bool:
     if word == "programs" and arguments:
         select_program(context, arguments[0])
     elif word == "zookeeper" and context.stage.tab.key == tab:
-        cast("_FiltersZnodes", context.stage.tab.content()).filter_znodes(" ".join(arguments))
+        cast("_SupportsZnodeFilter", context.stage.tab.content()).filter_znodes(" ".join(arguments))
     return True

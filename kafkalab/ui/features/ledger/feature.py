@@ -67,7 +67,7 @@ def install(context: WindowContext) -> None:
     context.services.ledger_tiles = lambda page: [counts(page)]
     context.notice_handlers.update({"ledger.show": show, "ledger.dismiss": partial(dismiss, context)})
     context.installed.connect(add_diagnoses)
-    mark = _LossMark(context)
+    mark = _LossIndicator(context)
     mark.clicked.connect(lambda: show(_ALL_LOST))
     context.top_bar.add_mark(mark)
 
@@ -89,7 +89,7 @@ def _diagnose(context: WindowContext, link: Link) -> Diagnosis | None:
     return diagnose_records(context, _scope_of(context, link))
 
 
-class _LossMark(QPushButton):
+class _LossIndicator(QPushButton):
     """The data loss indicator. It is separate from the health status, because a cluster that has recovered may still have lost records."""
 
     def __init__(self, context: WindowContext) -> None:

@@ -47,7 +47,7 @@ def draw_card(painter: QPainter, card: CardPlace, chips: ChipPainter, ensemble: 
     if node.is_down:
         fill = theme.bg if theme.is_dark else theme.raised
     rounded(painter, rect, tokens.RADIUS_CARD, fill, pen(theme.accent, tokens.STROKE_CARD) if is_controller else _outline(node, theme))
-    _draw_head(painter, card, theme, theme.accent if is_controller else theme.muted if is_crowned else "")
+    _draw_header(painter, card, theme, theme.accent if is_controller else theme.muted if is_crowned else "")
     for row in card.rows:
         _draw_row(painter, card, row, chips)
     if card.hidden_topics:
@@ -70,7 +70,7 @@ def _outline(node: Node, theme: Theme) -> QPen:
     return pen(theme.line, tokens.STROKE_CARD)
 
 
-def _draw_head(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str) -> None:
+def _draw_header(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str) -> None:
     """Draw the name and state, with the address and one more detail below them."""
     node, rect = card.node, card.rect
     left, right = rect.left() + CARD_PADDING, rect.right() - CARD_PADDING
@@ -89,7 +89,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str
     state_rect = line_rect(right - state_width, rect.top() + 19, state_width)
     draw_text(painter, state_rect, state, ui_font(), theme.tone(sign.tone), RIGHT, elide=False)
 
-    fact, tone = _fact(node), theme.warn if node.obstacle else theme.muted
+    fact, tone = _detail_text(node), theme.warn if node.obstacle else theme.muted
     if node.clock_offset_s and not node.is_down:
         # If the node's clock is shifted, show the clock offset instead of the usual detail. The offset is more important, because it
         # affects record and lease timestamps.
@@ -109,7 +109,7 @@ def _draw_head(painter: QPainter, card: CardPlace, theme: Theme, crown_tone: str
         painter.fillRect(bar, colour(theme.accent))
 
 
-def _fact(node: Node) -> str:
+def _detail_text(node: Node) -> str:
     if node.obstacle:
         return node.obstacle
     if node.logs is not None and node.logs.total:

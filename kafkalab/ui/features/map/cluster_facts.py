@@ -38,12 +38,12 @@ def cluster_facts(model: ClusterModel) -> tuple[list[str], list[list[str]]]:
 
 def _node_rows(model: ClusterModel) -> list[list[str]]:
     nodes = [*model.zookeepers, *model.controllers, *model.brokers]
-    return [[node.name, NODE_SIGNS[node.state].word, node.address, _node_words(model, node)] for node in nodes]
+    return [[node.name, NODE_SIGNS[node.state].word, node.address, _node_text(model, node)] for node in nodes]
 
 
-def _node_words(model: ClusterModel, node: Node) -> str:
+def _node_text(model: ClusterModel, node: Node) -> str:
     if not node.is_broker:
-        return model.role_of_server(node)[0] if node.is_zookeeper else _member_words(model, node.node_id)
+        return model.role_of_server(node)[0] if node.is_zookeeper else _member_text(model, node.node_id)
     session = model.session_sign_of(node, model.now_ms)
     parts = (
         tr("leader for {leads} of {hosts} partitions").format(leads=node.leads, hosts=node.hosts),
@@ -53,7 +53,7 @@ def _node_words(model: ClusterModel, node: Node) -> str:
     return ", ".join(filter(None, parts))
 
 
-def _member_words(model: ClusterModel, node_id: int) -> str:
+def _member_text(model: ClusterModel, node_id: int) -> str:
     member = model.quorum.members.get(node_id)
     return (
         ""

@@ -96,7 +96,7 @@ class ClusterView(PaintedView):
         self.interval_ms = 0  # animation frame interval; 0 while nothing moves
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
-        self._timer.timeout.connect(self._move)
+        self._timer.timeout.connect(self._advance_animation)
         self._slow = QTimer(self, singleShot=True, interval=SLOW_REFRESH_MS)
         self._slow.timeout.connect(self._refresh_slowly)
 
@@ -148,11 +148,11 @@ class ClusterView(PaintedView):
 
     def _refresh_slowly(self) -> None:
         if self._picture is not None and self._stale.rates:
-            self._take_rates()
+            self._apply_rates()
         if self._picture is not None and self._stale.needs_paint:
-            self._refresh_picture(self._picture)
+            self._refresh_pixmap(self._picture)
 
-    def _take_rates(self) -> None:
+    def _apply_rates(self) -> None:
         """Apply new traffic rates. The animated dots change speed immediately, but the connection lines are redrawn only if their
         appearance changed.
         """
@@ -192,7 +192,7 @@ class ClusterView(PaintedView):
     def _has_votes(self) -> bool:
         return has_fresh_votes(self.model.quorum, self.model.now_ms)
 
-    def _move(self) -> None:
+    def _advance_animation(self) -> None:
         self.frame_due.emit()
         now = perf_counter()
         span_s, self._moved_at = min(now - self._moved_at, 0.1), now
@@ -293,7 +293,7 @@ class ClusterView(PaintedView):
                 words = tr("Clients are not shown for attached clusters.")
                 draw_text(painter, places.client_zone, words, ui_font(), self.theme.muted, CENTRE)
 
-    def _refresh_picture(self, picture: QPixmap) -> None:
+    def _refresh_pixmap(self, picture: QPixmap) -> None:
         """Redraw the stale parts of the cached image. These can be connection lines, client cards, high watermarks and replica lag."""
         stale, self._stale = self._stale, _Stale()
         if stale.wires or stale.lags:

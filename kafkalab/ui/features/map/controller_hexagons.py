@@ -72,7 +72,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
         draw_text(painter, below, f"{sign.glyph} {sign.word}", small, theme.tone(sign.tone), CENTRE)
         return
     leading = as_term(tr("leader · epoch {epoch}").format(epoch=model.quorum.epoch), "active-controller")
-    words, tone = (leading, Tone.ACCENT) if is_leader else _role_words(model, member)
+    words, tone = (leading, Tone.ACCENT) if is_leader else _role_text(model, member)
     if node.clock_offset_s:
         words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
     # At the edge of the view, move the text inwards so that it is not clipped.
@@ -84,7 +84,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
 def hexagon_figures(place: HexPlace, model: ClusterModel) -> tuple[int, str]:
     """Return the values shown for a controller: its high watermark, and the text for its role and lag."""
     member = model.quorum.members.get(place.node.node_id)
-    return (-1, "") if member is None else (member.high_watermark, _role_words(model, member)[0])
+    return (-1, "") if member is None else (member.high_watermark, _role_text(model, member)[0])
 
 
 def high_watermark_area(place: HexPlace) -> QRect:
@@ -126,7 +126,7 @@ def _draw_high_watermark(painter: QPainter, place: HexPlace, member: QuorumMembe
     draw_text(painter, rect, words, font, theme.muted, CENTRE, elide=False)
 
 
-def _role_words(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
+def _role_text(model: ClusterModel, member: QuorumMember) -> tuple[str, Tone]:
     """Describe the role that a non-leader controller reports. The description includes the controller's epoch if that epoch is stale or the
     quorum has no leader.
     """

@@ -54,7 +54,7 @@ class FaultLine:
 
 
 @dataclass(slots=True)
-class _Place:
+class _Anchor:
     """A node's position, used as a line endpoint."""
 
     rect: QRectF
@@ -95,8 +95,8 @@ def _length(course: Course) -> float:
     return hypot(course.end[0] - course.start[0], course.end[1] - course.start[1])
 
 
-def _places(layout: StageLayout) -> dict[int, _Place]:
-    found: dict[int, _Place] = {}
+def _places(layout: StageLayout) -> dict[int, _Anchor]:
+    found: dict[int, _Anchor] = {}
     for place in layout.cards:
         found[place.node.node_id] = _card(place)
     for hexagon in layout.hexes:
@@ -105,13 +105,13 @@ def _places(layout: StageLayout) -> dict[int, _Place]:
     return found
 
 
-def _card(place: CardPlace) -> _Place:
-    return _Place(place.rect, is_hexagon=False)
+def _card(place: CardPlace) -> _Anchor:
+    return _Anchor(place.rect, is_hexagon=False)
 
 
-def _hexagon(place: HexPlace) -> _Place:
+def _hexagon(place: HexPlace) -> _Anchor:
     reach = QPointF(place.radius * 0.87, place.radius)
-    return _Place(QRectF(place.centre - reach, place.centre + reach), is_hexagon=True)
+    return _Anchor(QRectF(place.centre - reach, place.centre + reach), is_hexagon=True)
 
 
 def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
@@ -123,11 +123,11 @@ def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
         words = "✕" if trouble.is_cut else words
         if trouble.b == CLIENTS:
             words += " " + tr("clients")
-        return (_pointing(words, course, arrow) if arrow else words), arrow
+        return (_with_arrow(words, course, arrow) if arrow else words), arrow
     return ("✕ …" if trouble.is_cut else tr("differs")), 0
 
 
-def _pointing(words: str, course: Course, arrow: int) -> str:
+def _with_arrow(words: str, course: Course, arrow: int) -> str:
     """Add an arrow character to the label to show the fault's direction. The character is needed because a short line has no room for an
     arrowhead.
     """
@@ -137,7 +137,7 @@ def _pointing(words: str, course: Course, arrow: int) -> str:
     return f"{words} ↓" if dy > 0 else f"{words} ↑"
 
 
-def _between(places: Mapping[int, _Place], a: int, b: int, counts: dict[tuple[int, int], int]) -> Course | None:
+def _between(places: Mapping[int, _Anchor], a: int, b: int, counts: dict[tuple[int, int], int]) -> Course | None:
     origin, other = places.get(a), places.get(b)
     if origin is None or other is None:
         return None
@@ -148,7 +148,7 @@ def _between(places: Mapping[int, _Place], a: int, b: int, counts: dict[tuple[in
     return _between_cards(places, origin, other)
 
 
-def _between_hexagons(places: Mapping[int, _Place], origin: _Place, other: _Place) -> Course:
+def _between_hexagons(places: Mapping[int, _Anchor], origin: _Anchor, other: _Anchor) -> Course:
     left, right = origin.rect, other.rect
     y = left.center().y()
     sign = 1 if left.center().x() < right.center().x() else -1
@@ -164,7 +164,7 @@ def _between_hexagons(places: Mapping[int, _Place], origin: _Place, other: _Plac
     return Course(start, start, end, end)
 
 
-def _hexagon_to_card(origin: _Place, other: _Place, counts: dict[tuple[int, int], int]) -> Course:
+def _hexagon_to_card(origin: _Anchor, other: _Anchor, counts: dict[tuple[int, int], int]) -> Course:
     hexagon, card = (origin, other) if origin.is_hexagon else (other, origin)
     # Space the lines along the card's edge in the same order as their starting points, so that they do not cross.
     away = hexagon.rect.center().x() - card.rect.center().x()
@@ -176,10 +176,10 @@ def _hexagon_to_card(origin: _Place, other: _Place, counts: dict[tuple[int, int]
     up = (hexagon.rect.center().x() + max(min((down[0] - hexagon.rect.center().x()) * 0.06, 20.0), -20.0), hexagon.rect.bottom() + 22)
     bend = (down[1] - up[1]) * 0.6
     course = Course(up, (up[0], up[1] + bend), (down[0], down[1] - bend), down)
-    return course if origin.is_hexagon else _turned(course)
+    return course if origin.is_hexagon else _reversed(course)
 
 
-def _between_cards(places: Mapping[int, _Place], origin: _Place, other: _Place) -> Course:
+def _between_cards(places: Mapping[int, _Anchor], origin: _Anchor, other: _Anchor) -> Course:
     left, right = origin.rect, other.rect
     same_row = abs(left.top() - right.top()) < 1
     sign = 1 if left.center().x() < right.center().x() else -1
@@ -197,10 +197,10 @@ def _between_cards(places: Mapping[int, _Place], origin: _Place, other: _Place) 
     down: Point = (lower.center().x(), lower.top())
     up: Point = (upper.center().x(), upper.bottom())
     course = Course(up, up, down, down)
-    return course if upper is left else _turned(course)
+    return course if upper is left else _reversed(course)
 
 
-def _to_clients(places: Mapping[int, _Place], node_id: int) -> Course | None:
+def _to_clients(places: Mapping[int, _Anchor], node_id: int) -> Course | None:
     place = places.get(node_id)
     if place is None:
         return None
@@ -211,7 +211,7 @@ def _to_clients(places: Mapping[int, _Place], node_id: int) -> Course | None:
     return Course((x, y), (x, y), (x, y + 34), (x, y + 34))
 
 
-def _has_between(places: Mapping[int, _Place], origin: _Place, other: _Place) -> bool:
+def _has_between(places: Mapping[int, _Anchor], origin: _Anchor, other: _Anchor) -> bool:
     low, high = sorted((origin.rect.center().x(), other.rect.center().x()))
     return any(
         place.is_hexagon == origin.is_hexagon and abs(place.rect.top() - origin.rect.top()) < 1 and low < place.rect.center().x() < high
@@ -220,7 +220,7 @@ def _has_between(places: Mapping[int, _Place], origin: _Place, other: _Place) ->
     )
 
 
-def _turned(course: Course) -> Course:
+def _reversed(course: Course) -> Course:
     return Course(course.end, course.bend_end, course.bend_start, course.start)
 
 

@@ -62,12 +62,12 @@ class Offers(QObject):
         if is_own_cluster(context) and settings.flag(TOUR, bool(self._open)):
             self._open.append(TOUR)
         for key in (TOUR, CONNECT, KILL, DISMISS):
-            context.notice_handlers[key] = partial(self._take, key)
+            context.notice_handlers[key] = partial(self._accept_offer, key)
         context.changed.connect(self._close_if_client_connected)
         context.gateway.finished.connect(self._finished)
-        context.registry.added.connect(self._watch)
+        context.registry.added.connect(self._close_when_triggered)
         for action in context.registry:
-            self._watch(action)
+            self._close_when_triggered(action)
 
     def notice(self) -> Notice | None:
         """The remaining suggestions as a notice, or None."""
@@ -94,7 +94,7 @@ class Offers(QObject):
         self.are_hidden = are_hidden
         self.changed.emit()
 
-    def _take(self, key: str, link: Link) -> None:
+    def _accept_offer(self, key: str, link: Link) -> None:
         if key in _ACTIONS:
             self._context.registry[_ACTIONS[key]].trigger()
         elif key == KILL:
@@ -114,7 +114,7 @@ class Offers(QObject):
         is_identified = bool(application.library or application.writes or application.reads)
         return is_identified and not application.library.lower().startswith("kafkalab")
 
-    def _watch(self, action: Action) -> None:
+    def _close_when_triggered(self, action: Action) -> None:
         if key := next((key for key, name in _ACTIONS.items() if name == action.id), ""):
             self._context.registry[action.id].triggered.connect(lambda: self._close(key))
 

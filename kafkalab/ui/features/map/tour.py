@@ -72,7 +72,7 @@ def spare_broker(cluster: ClusterModel, preferred_id: int = -1) -> Node | None:
     return next((broker for broker in candidates if broker.leads and (controllers > 2 or not broker.is_controller)), None)
 
 
-def _fullest_topic(cluster: ClusterModel) -> str:
+def _largest_topic(cluster: ClusterModel) -> str:
     """Return the name of the user topic with the most records, or an empty string if there are no topics."""
     sizes = {
         name: sum(partition.high_watermark - partition.log_start_offset for partition in topic.partitions.values())
@@ -184,13 +184,13 @@ class Tour(QDockWidget):
         elif stop is TourStop.CONTROLLERS:
             context.show_page(CLUSTER, "main")
         else:
-            show_flow(context, self._flow.topic or _fullest_topic(context.cluster))
+            show_flow(context, self._flow.topic or _largest_topic(context.cluster))
         self._flow.highlight(_COLUMNS.get(stop, ""))
         self._view.set_ringed_row("controllers" if stop is TourStop.CONTROLLERS else "")
         self._needs_record = stop <= TourStop.KILL and self._flow.followed is None
         if stop is TourStop.KILL and (broker := spare_broker(context.cluster)) is not None:
             # Fetch the broker session timeout for the tour's countdown. If the query fails, the tour continues without a countdown.
-            Query(context, self, str).ask(partial(broker_value, broker=broker.node_id, name=SESSION_TIMEOUT), self._take_session)
+            Query(context, self, str).ask(partial(broker_value, broker=broker.node_id, name=SESSION_TIMEOUT), self._set_session_timeout)
         elif stop is TourStop.CLIENTS:
             self._flow.stop_following()
             self._restart()
@@ -200,7 +200,7 @@ class Tour(QDockWidget):
     def _follow_record(self) -> None:
         """Trace the newest record. In the tour's first step, only show the topic, without tracing a record."""
         if not self._flow.topic:
-            self._flow.show_topic(_fullest_topic(self._context.cluster))
+            self._flow.show_topic(_largest_topic(self._context.cluster))
         if self.stop is TourStop.PRODUCERS:
             self._needs_record = not self._flow.topic
         elif self._flow.follow_newest():
@@ -212,7 +212,7 @@ class Tour(QDockWidget):
         partition = None if followed is None else self._context.cluster.partition(self._flow.topic, followed[0])
         return -1 if partition is None else partition.leader
 
-    def _take_session(self, value: str) -> None:
+    def _set_session_timeout(self, value: str) -> None:
         self._session_ms = int(value) if value.isdecimal() else 0
 
     def _refresh(self) -> None:
@@ -256,7 +256,7 @@ class Tour(QDockWidget):
                 )
                 return TourWords(tr("Who elects the leaders?"), text)
             case TourStop.PRODUCERS:
-                return self._of_producers()
+                return self._producers_text()
             case TourStop.CONSUMERS:
                 text = tr(
                     "Consumers fetch records from the leaders. Every consumer group gets every record, but within a group, each "
@@ -265,9 +265,9 @@ class Tour(QDockWidget):
                 )
                 return TourWords(tr("Consumers read records"), text)
             case TourStop.BROKERS:
-                return self._of_brokers()
+                return self._brokers_text()
             case TourStop.KILL:
-                return self._of_kill()
+                return self._kill_text()
             case TourStop.FAILOVER:
                 text = tr(
                     "Each row is a partition, and each bar shows when a broker was its leader. During a gap, the partition had "
@@ -283,7 +283,7 @@ class Tour(QDockWidget):
         button = tr("Start lesson 1") if lessons_of(self._context).own else ""
         return TourWords(tr("Try it yourself"), text, button, self._start_lesson, remark)
 
-    def _of_brokers(self) -> TourWords:
+    def _brokers_text(self) -> TourWords:
         text = tr(
             "A topic is split into partitions, and a record's key selects the partition. The partition's leader (★) appends the "
             "record, and the followers on other brokers copy it."
@@ -297,7 +297,7 @@ class Tour(QDockWidget):
         remark = remark.format(partition=followed[0], offset=followed[1])
         return TourWords(tr("Follow a record"), text, tr("Replay slowly"), self._flow.replay, remark)
 
-    def _of_producers(self) -> TourWords:
+    def _producers_text(self) -> TourWords:
         text = tr(
             "Kafka stores events, such as orders, as records in a topic. Producers, on the left, send the records to servers called "
             "brokers.\n\nEach moving label is a real record and shows its key."
@@ -307,11 +307,11 @@ class Tour(QDockWidget):
             return words
         return words._replace(button=tr("Start demo traffic"), on_click=start.trigger, remark=tr("There are no topics yet."))
 
-    def _of_kill(self) -> TourWords:
+    def _kill_text(self) -> TourWords:
         cluster, gateway = self._context.cluster, self._context.gateway
         killed = next((node for node_id in self._killed if (node := cluster.nodes.get(node_id)) is not None and node.is_broker), None)
         if killed is not None:
-            return self._of_killed_on_zookeeper(killed) if cluster.is_zookeeper_mode else self._of_killed(killed)
+            return self._killed_zookeeper_mode_text(killed) if cluster.is_zookeeper_mode else self._killed_text(killed)
         if (broker := spare_broker(cluster, self._leader_id())) is None:
             text = tr("This step is skipped because a failover requires a healthy cluster with a topic and a spare broker.")
             return TourWords(tr("Kill a broker"), text)
@@ -328,7 +328,7 @@ class Tour(QDockWidget):
         kill = partial(gateway.do, call("kill", broker.node_id))
         return TourWords(tr("Kill a broker"), text.format(node=broker.name), button, kill)
 
-    def _of_killed_on_zookeeper(self, node: Node) -> TourWords:
+    def _killed_zookeeper_mode_text(self, node: Node) -> TourWords:
         if node.is_down and node.fenced_at_ms >= node.since_ms:
             text = tr(
                 "The ZooKeeper session of {node} expired, and the controller detected that its znode was deleted. Leadership (★) "
@@ -341,7 +341,7 @@ class Tour(QDockWidget):
         )
         return TourWords(tr("The broker is down"), text, remark=tr("The broker's card shows the time until its session expires."))
 
-    def _of_killed(self, node: Node) -> TourWords:
+    def _killed_text(self, node: Node) -> TourWords:
         if node.is_down and node.fenced_at_ms >= node.since_ms:
             text = tr(
                 "The controller fenced {node} because its heartbeats stopped. Leadership (★) moved to in-sync replicas, and "

@@ -66,13 +66,13 @@ class TrafficWires:
                 wire.phase = (at * 29.0) % DOT_SPACING_PX
                 wire.sample(covers)
         self._covers = covers
-        self._flows = _rough_flows(layout, model)
+        self._flows = _quantized_flows(layout, model)
         self.top_speed = max((wire.speed for wire in self.wires), default=0.0)
         self.dot_region = _dot_region(tuple(wire.course for wire in self.wires if wire.moves), tuple(covers))
 
     def are_current(self, layout: StageLayout, model: ClusterModel) -> bool:
         """Whether the connection lines are still up to date. This is true if the traffic has not changed visibly since the last layout."""
-        return _rough_flows(layout, model) == self._flows
+        return _quantized_flows(layout, model) == self._flows
 
     def looks(self) -> list[tuple[object, ...]]:
         """Return the values that determine how the connection lines look. The animated dots are not included."""
@@ -89,18 +89,18 @@ class TrafficWires:
             wire.advance(span_s)
 
 
-def _rough_flows(layout: StageLayout, model: ClusterModel) -> list[object]:
+def _quantized_flows(layout: StageLayout, model: ClusterModel) -> list[object]:
     brokers = {card.node.node_id for card in layout.cards}
-    flows: list[object] = [(pair, _grade(peer.rate)) for pair, peer in model.peer_links.items() if pair[0] in brokers]
+    flows: list[object] = [(pair, _quantize_rate(peer.rate)) for pair, peer in model.peer_links.items() if pair[0] in brokers]
     for place in layout.clients:
         flows += [
-            (node_id, link.broken, link.connections, _grade(link.produce_rate), _grade(link.fetch_rate))
+            (node_id, link.broken, link.connections, _quantize_rate(link.produce_rate), _quantize_rate(link.fetch_rate))
             for node_id, link in place.client.links.items()
         ]
     return flows
 
 
-def _grade(rate: float) -> int | None:
+def _quantize_rate(rate: float) -> int | None:
     """Quantize a traffic rate on a logarithmic scale, with four steps per power of ten. A connection line changes its width only when the
     rate reaches a different step.
     """

@@ -103,7 +103,7 @@ def _path(course: Course) -> QPainterPath:
 
 
 @lru_cache(maxsize=SAMPLED_KEPT_MAX)
-def _open_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
+def _visible_points(course: Course, covers: tuple[Cover, ...]) -> list[QPointF]:
     """Return the points of a curve that are not hidden behind a card.
 
     The result is cached, because many curves stay the same when the layout is recomputed. When a client connects or disconnects, the lines
@@ -147,7 +147,7 @@ class Wire:
         box = self.course.path().controlPointRect()
         left, top, right, bottom = box.left(), box.top(), box.right(), box.bottom()
         near = tuple(cover for cover in covers if cover[0] <= right and left <= cover[2] and cover[1] <= bottom and top <= cover[3])
-        self.points = _open_points(self.course, near)
+        self.points = _visible_points(self.course, near)
 
     @property
     def moves(self) -> bool:

@@ -49,7 +49,7 @@ def add_actions(context: WindowContext) -> None:
             else tr("Remove {node}").format(node=node.name)
         )
 
-    context.questions.add("remove_broker", partial(_ask_about_removal, context))
+    context.questions.add("remove_broker", partial(_confirm_removal, context))
     context.registry.add(
         Action(
             "broker.add",
@@ -101,7 +101,7 @@ def add_actions(context: WindowContext) -> None:
         Action(
             "cluster.restart_down",
             tr("Restart all nodes that are down"),
-            partial(_restart_down, context),
+            partial(_restart_stopped_nodes, context),
             menu="Cluster",
             on=[LinkKind.CLUSTER],
             tip=tr("Brokers start last so that the quorum is available."),
@@ -110,14 +110,14 @@ def add_actions(context: WindowContext) -> None:
     )
 
 
-def _restart_down(context: WindowContext) -> None:
+def _restart_stopped_nodes(context: WindowContext) -> None:
     busy = {command.link for command in context.gateway.under_way}
     for node in sorted(context.cluster.nodes.values(), key=lambda node: (node.is_broker and not node.is_controller, node.node_id)):
         if node.is_down and node.link not in busy:
             context.gateway.do(call("restart", node.node_id))
 
 
-def _ask_about_removal(context: WindowContext, order: Order) -> None:
+def _confirm_removal(context: WindowContext, order: Order) -> None:
     from kafkalab.ui.features.nodes.remove_broker import RemoveBrokerDialog
     from kafkalab.ui.shell.changes.change_dialog import confirm
 

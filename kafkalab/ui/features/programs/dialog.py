@@ -116,9 +116,9 @@ class ProgramDialog(FormDialog):
             set_role(self._labels[setting.name], "error" if setting.name in problems else "muted")
         super().check()
         if not problems:
-            self.say(self._consequence(spec), "warn")
+            self.say(self._effect_text(spec), "warn")
 
-    def _consequence(self, spec: ProgramSpec) -> str:
+    def _effect_text(self, spec: ProgramSpec) -> str:
         cluster = self._context.cluster
         if any(name not in cluster.topics for name in spec.topics.values()):
             return tr("The topic will be created with {count} partitions.").format(count=PARTITIONS)

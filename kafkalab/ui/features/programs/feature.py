@@ -90,7 +90,7 @@ class _Actions:
         add("edit", tr("Client settings…"), lambda program: self._open_dialog(program.spec, program), lambda _: programs.why_not_start())
         add("duplicate", tr("Duplicate client"), self._duplicate, lambda _: programs.why_not_start(1))
         add("remove", tr("Remove client"), self._remove, lambda _: "")
-        add("requests", tr("Show the client's requests"), self._show_requests, lambda _: self._why_not_own())
+        add("requests", tr("Show the client's requests"), self._show_requests, lambda _: self._why_not_managed())
         self._context.registry.add(
             Action(
                 "programs.stop_all",
@@ -131,11 +131,11 @@ class _Actions:
     def _why_not_in(self, states: Collection[ProgramState], program: ClientProgram) -> str:
         return "" if self._programs.state_of(program) in states else tr("The client is not running.")
 
-    def _why_not_own(self) -> str:
+    def _why_not_managed(self) -> str:
         return "" if self._context.cluster.attachment is None else tr("Only available on clusters managed by KafkaLab.")
 
     def _why_no_preset(self, preset: ProgramPreset) -> str:
-        return self._why_not_own() or self._programs.why_not_start(len(preset.programs))
+        return self._why_not_managed() or self._programs.why_not_start(len(preset.programs))
 
     def _add(self, kind: Kind) -> None:
         topic = self._context.cluster.topics.get(self._context.topic)

@@ -64,7 +64,7 @@ class ProgramsView(StageView):
         self.note = label("", "muted", selectable=True, wrap=True)
         self.gauges = Gauges(context)
         self.lanes = Lanes(context)
-        self._inside = self._make_inside()
+        self._inside = self._make_details_pane()
         splitter = QSplitter(Qt.Orientation.Vertical)
         splitter.setHandleWidth(1)
         splitter.setChildrenCollapsible(False)
@@ -125,7 +125,7 @@ class ProgramsView(StageView):
         panel.head.addWidget(examples)
         return panel
 
-    def _make_inside(self) -> QScrollArea:
+    def _make_details_pane(self) -> QScrollArea:
         head = hbox((self._title, 1), margins=(DOCK_PADDING, 0, DOCK_PADDING, 0))
         for name, text in self._buttons.items():
             head.addWidget(ActionButton(self._context.registry[name], text=text))

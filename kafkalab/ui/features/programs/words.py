@@ -67,7 +67,7 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
     """
     report = program.report
     if program.state is ProgramState.CRASHED:
-        return _crash_words(program), Tone.ERROR
+        return _crash_text(program), Tone.ERROR
     if program.failure:
         return tr_message(program.failure), Tone.ERROR
     # Prefer the error details recorded by the broker. They contain the relevant numbers, and they also reveal errors that the client
@@ -83,7 +83,7 @@ def note_on(program: ProgramStatus, cluster: ClusterModel) -> tuple[str, Tone]:
     return next((tr(preset.lesson) for preset in PRESETS.values() if preset.includes(program.spec)), ""), Tone.MUTED
 
 
-def _crash_words(program: ProgramStatus) -> str:
+def _crash_text(program: ProgramStatus) -> str:
     if program.spec.kind == "producer":
         return trn(
             "The client last reported {n} buffered record. Records that had not reached a broker are lost.",

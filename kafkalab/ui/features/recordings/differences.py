@@ -46,12 +46,12 @@ def value_words(value: str | int | None) -> str:
 
 def differences(before: ClusterModel, after: ClusterModel, *, with_internal: bool = False) -> list[Difference]:
     """List the differences. Offset changes are listed after state changes, because offsets change whenever there is traffic."""
-    old, new = dict(_facts(before, with_internal)), dict(_facts(after, with_internal))
+    old, new = dict(_cluster_properties(before, with_internal)), dict(_cluster_properties(after, with_internal))
     found = [Difference(fact, old.get(fact), new.get(fact)) for fact in {**old, **new} if old.get(fact) != new.get(fact)]
     return sorted(found, key=lambda difference: isinstance(difference.before, int) or isinstance(difference.after, int))
 
 
-def _facts(cluster: ClusterModel, with_internal: bool) -> Facts:
+def _cluster_properties(cluster: ClusterModel, with_internal: bool) -> Facts:
     for _, node in sorted(cluster.nodes.items()):
         yield ComparedFact(node.name, tr("state"), node.link), NODE_SIGNS[node.state].word
     for office in cluster.failover.offices(cluster.now_ms):
@@ -67,17 +67,17 @@ def _facts(cluster: ClusterModel, with_internal: bool) -> Facts:
         )
     for topic in cluster.sorted_topics:
         if with_internal or not topic.internal:
-            yield from _of_topic(topic)
+            yield from _topic_properties(topic)
     for _, group in sorted(cluster.groups.items()):
-        yield from _of_group(group)
+        yield from _group_properties(group)
 
 
-def _of_topic(topic: Topic) -> Facts:
+def _topic_properties(topic: Topic) -> Facts:
     for partition in topic.sorted_partitions:
         values: dict[str, str | int] = {
             tr("leader"): _leader(partition.serving_leader, partition.leader_epoch),
-            "ISR": _listed(sorted(partition.isr)),
-            tr("replicas"): _listed(partition.replica_ids),
+            "ISR": _format_ids(sorted(partition.isr)),
+            tr("replicas"): _format_ids(partition.replica_ids),
             tr("log start offset"): partition.log_start_offset,
             tr("high watermark"): partition.high_watermark,
             tr("log end offset"): partition.log_end_offset,
@@ -86,7 +86,7 @@ def _of_topic(topic: Topic) -> Facts:
         yield from ((ComparedFact(thing, name, link), value) for name, value in values.items() if value != -1)
 
 
-def _of_group(group: Group) -> Facts:
+def _group_properties(group: Group) -> Facts:
     yield ComparedFact(group.group_id, tr("state"), group.link), group.standing
     yield ComparedFact(group.group_id, tr("assignment"), group.link), group.epoch_words
     clients = {member.member_id: member.client_id for member in group.members}
@@ -103,5 +103,5 @@ def _leader(node_id: int, epoch: int) -> str:
     return tr("none") if node_id < 0 else tr("{node_id} in epoch {epoch}").format(node_id=node_id, epoch=format_offset(epoch))
 
 
-def _listed(node_ids: Iterable[int]) -> str:
+def _format_ids(node_ids: Iterable[int]) -> str:
     return ", ".join(map(str, node_ids)) or tr("none")

@@ -37,25 +37,25 @@ class FieldCompleter(Completer):
             self._names.setStringList(sorted(FIELDS))
         if listing is not None and listing is not self._sampled and records.rowCount():
             self._sampled = listing
-            listing.ask("field_names", range(records.number(0), records.number(records.rowCount())), then=self._learn)
+            listing.ask("field_names", range(records.number(0), records.number(records.rowCount())), then=self._add_names)
         self._is_typing = True
-        self._offer()
+        self._update_popup()
 
     def _entered(self) -> None:
         self._is_typing = False
 
-    def _learn(self, names: list[str]) -> None:
+    def _add_names(self, names: list[str]) -> None:
         if not (known := set(self._names.stringList())).issuperset(names):
             self._names.setStringList(sorted(known.union(names)))
-            self._offer()
+            self._update_popup()
 
-    def _begun(self) -> str:
+    def _typed_prefix(self) -> str:
         # Qt reports the cursor position in UTF-16 code units, so slice the encoded text.
         before = self._field.text().encode("utf-16-le", "replace")[: 2 * self._field.cursorPosition()]
         return begun_field(before.decode("utf-16-le", "replace"))
 
-    def _offer(self) -> None:
-        begun = self._begun()
+    def _update_popup(self) -> None:
+        begun = self._typed_prefix()
         self.setCompletionPrefix(begun)
         has_more = self.completionCount() > 1 or self.currentCompletion() not in ("", begun)
         if self._is_typing and len(begun) > 1 and has_more and self._field.window().focusWidget() is self._field:
@@ -64,7 +64,7 @@ class FieldCompleter(Completer):
             popup.hide()
 
     def _insert(self, name: str) -> None:
-        self._field.cursorBackward(True, len(self._begun()))
+        self._field.cursorBackward(True, len(self._typed_prefix()))
         self._field.insert(name)
         self._is_typing = False
-        self._offer()
+        self._update_popup()

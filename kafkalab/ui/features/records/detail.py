@@ -56,7 +56,7 @@ class RecordDetail(QWidget):
             part.setStyleSheet("padding: 0 2px;")
         forms.insertWidget(0, self.format, 1)
         self.parts.idClicked.connect(self._show_part)
-        self.forms.idClicked.connect(self._choose_form)
+        self.forms.idClicked.connect(self._set_display_format)
 
         self.tree, self.text, self.hex = FieldTree(), QPlainTextEdit(), HexView()
         self.text.setReadOnly(True)
@@ -117,7 +117,7 @@ class RecordDetail(QWidget):
             row.addWidget(button)
         return group, row
 
-    def _choose_form(self, form: int) -> None:
+    def _set_display_format(self, form: int) -> None:
         self._form = form
         self._show_part()
 
@@ -131,7 +131,7 @@ class RecordDetail(QWidget):
         if content is not None:
             note = self._show_content(content, data or b"")
         else:
-            self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_facts(record)}.get(part, JsonNode("", "")))
+            self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_details(record)}.get(part, JsonNode("", "")))
             self._stack.setCurrentWidget(self.tree)
             note = {
                 VALUE: tr("The value is null. In a compacted topic this is a tombstone, which deletes its key."),
@@ -164,7 +164,7 @@ class RecordDetail(QWidget):
         return cut.format(count=format_count(TEXT_CHARACTERS)) if len(text) > TEXT_CHARACTERS else ""
 
 
-def _batch_facts(record: ListedRecord) -> JsonNode:
+def _batch_details(record: ListedRecord) -> JsonNode:
     batch = record.batch
     assert batch is not None, "the record was read from a log"
     sequence = (batch.base_sequence + record.offset - batch.base_offset) & SEQUENCE_MAX if batch.base_sequence >= 0 else -1

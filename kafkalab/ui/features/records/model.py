@@ -126,13 +126,13 @@ class RecordsModel(QAbstractTableModel):
             # rows to avoid sending a request for every frame.
             margin = MARGIN_ROWS if self._missing(first, stop, 0) else 2 * MARGIN_ROWS
             self._is_fetching = True
-            self.listing.ask("rows", self._missing(first, stop, margin), then=self._take_rows)
+            self.listing.ask("rows", self._missing(first, stop, margin), then=self._apply_rows)
 
     def _missing(self, first: int, stop: int, margin: int) -> list[int]:
         near = range(self.number(max(0, first - margin)), self.number(min(self.rowCount(), stop + margin)))
         return [number for number in near if number not in self._rows]
 
-    def _take_rows(self, rows: dict[int, ShownRow]) -> None:
+    def _apply_rows(self, rows: dict[int, ShownRow]) -> None:
         self._is_fetching = False
         self._rows.update(rows)
         if self.is_in_time_order and any(self._is_out_of_time_order(first) for number in rows for first in (number - 1, number)):

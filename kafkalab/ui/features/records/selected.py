@@ -42,8 +42,8 @@ class SelectedRecord(QObject):
         self._number: int | None = None
         self._is_fetching = False
         self._pane: RecordDetail | None = None
-        table.selectionModel().selectionChanged.connect(self._follow)
-        records.modelReset.connect(self._forget)
+        table.selectionModel().selectionChanged.connect(self._on_selection_changed)
+        records.modelReset.connect(self._clear_selection)
         table.clicked.connect(self.show_pane)
         table.activated.connect(self.open_window)
         table.copy_requested.connect(self.copy_rows)
@@ -106,11 +106,11 @@ class SelectedRecord(QObject):
         self._context.adopt(pane)
         pane.tree.condition_chosen.connect(self.condition_chosen)
 
-    def _forget(self) -> None:
+    def _clear_selection(self) -> None:
         self._is_fetching = False
         self._select(None)
 
-    def _follow(self) -> None:
+    def _on_selection_changed(self) -> None:
         ranges, row = self._table.selected_ranges(), self._table.currentIndex().row()
         self._select(self._records.number(row if any(row in row_range for row_range in ranges) else ranges[0].start) if ranges else None)
 
@@ -124,9 +124,9 @@ class SelectedRecord(QObject):
     def _fetch(self) -> None:
         if self._number is not None and not self._is_fetching:
             self._is_fetching = True
-            self._with_detail(partial(self._take, self._number))
+            self._with_detail(partial(self._apply_detail, self._number))
 
-    def _take(self, number: int, detail: Detail) -> None:
+    def _apply_detail(self, number: int, detail: Detail) -> None:
         self._is_fetching = False
         if number != self._number:
             self._fetch()

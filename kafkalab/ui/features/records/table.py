@@ -53,7 +53,7 @@ class RecordsTable(RowTable):
         # Give the header its own selection model. If it shared the table's model, it would query every selected row on each repaint.
         header.setSelectionModel(QItemSelectionModel(records, self))
         records.lines_arrived.connect(self._show_lines)
-        records.rowsInserted.connect(self._keep_place)
+        records.rowsInserted.connect(self._keep_scroll_position)
         self.verticalScrollBar().valueChanged.connect(self._scrolled)
 
     def set_theme(self, theme: Theme) -> None:
@@ -96,7 +96,7 @@ class RecordsTable(RowTable):
             self._has_missing_lines = False
             self.viewport().update()
 
-    def _keep_place(self, _parent: QModelIndex, first: int, last: int) -> None:
+    def _keep_scroll_position(self, _parent: QModelIndex, first: int, last: int) -> None:
         """Keep the visible rows in place when new records are added in live tail mode."""
         bar = self.verticalScrollBar()
         if first == 0 and (bar.value() > 0 or self.selected_ranges()):

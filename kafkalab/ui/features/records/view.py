@@ -74,8 +74,8 @@ class RecordsView(StageView):
         self.bar.live.toggled.connect(self.records.follow)
         self.records.status_changed.connect(self._show_status)
         self.selected.condition_chosen.connect(self.bar.add_condition)
-        self.table.horizontalHeader().sectionClicked.connect(self._turn_order)
-        context.selection.changed.connect(self._follow)
+        self.table.horizontalHeader().sectionClicked.connect(self._toggle_sort_order)
+        context.selection.changed.connect(self._on_selection_changed)
         self.bar.follow(context.selection.link)
 
     def _lay_out(self) -> None:
@@ -121,7 +121,7 @@ class RecordsView(StageView):
 
     def go_to(self, offset: int | None) -> None:
         """Show the selected topic or partition, starting at ``offset``. If ``offset`` is None, focus the search field instead."""
-        self._follow(self._context.selection.link)
+        self._on_selection_changed(self._context.selection.link)
         if offset is None:
             self.bar.search.setFocus()
             self.bar.search.selectAll()
@@ -155,7 +155,7 @@ class RecordsView(StageView):
             sources.insert(0 if count > 1 else len(sources), chosen)
         return RecordsFocus(query.topic, query.partition, detail and detail.record, tuple(sources), query.key_format, query.value_format)
 
-    def _follow(self, link: Link | None) -> None:
+    def _on_selection_changed(self, link: Link | None) -> None:
         self.bar.follow(link)
         self._refresh_when_seen()
 
@@ -182,7 +182,7 @@ class RecordsView(StageView):
         )
         return sum(ends) - records.status.end_offsets
 
-    def _turn_order(self, column: int) -> None:
+    def _toggle_sort_order(self, column: int) -> None:
         if column in (OFFSET, TIME):
             self.bar.start_at(Start.OLDEST if self.bar.start is Start.NEWEST else Start.NEWEST)
         self._show_order()

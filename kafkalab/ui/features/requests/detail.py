@@ -66,8 +66,8 @@ class RequestDetail(QWidget):
         )
         vbox(splitter(Qt.Orientation.Horizontal, *cards), on=self, margins=0)
         for side, tree in enumerate(self.trees):
-            tree.field_chosen.connect(partial(self._light_bytes, side))
-        self.bytes.position_chosen.connect(self._light_field)
+            tree.field_chosen.connect(partial(self._highlight_bytes, side))
+        self.bytes.position_chosen.connect(self._highlight_field)
         formats_of(context).changed.connect(self._decode)
         self.show_row(None)
 
@@ -129,14 +129,14 @@ class RequestDetail(QWidget):
         self.bytes.set_data(message.data, message.gaps)
         self._remarks[-1].set_text("" if not message.data else tr("of the request") if side == REQUEST else tr("of the response"))
 
-    def _light_bytes(self, side: int, node: FieldNode) -> None:
+    def _highlight_bytes(self, side: int, node: FieldNode) -> None:
         self.trees[1 - side].clearSelection()
         if side != self._side:
             self._show_bytes(side)
         self.bytes.light(range(node.start, node.end))
         self._choose_record(self.trees[side].chosen_record())
 
-    def _light_field(self, position: int) -> None:
+    def _highlight_field(self, position: int) -> None:
         path = path_at(self.messages[self._side].fields, position)
         # Select the key or value as a whole. All fields decoded from it have the same byte range, so a byte position cannot identify a
         # single field.

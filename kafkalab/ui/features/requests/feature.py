@@ -58,7 +58,7 @@ class _Requests:
 
         feed = RequestFeed(self._context, self._context.gateway, self._context.jobs, self._wording.of)
         feed.until_ms = lambda: self._context.player.at_ms if self._context.is_past else None
-        feed.advanced.connect(self._follow)
+        feed.advanced.connect(self._on_snapshot)
         return feed
 
     @property
@@ -77,7 +77,7 @@ class _Requests:
         size = tr("{used} of {size} captured").format(used=format_bytes(snapshot.size_bytes), size=format_bytes(snapshot.capacity_bytes))
         return Heading(tr("Requests"), (size, tr("including inter-node requests") if snapshot.has_nodes else ""))
 
-    def _follow(self, snapshot: Snapshot) -> None:
+    def _on_snapshot(self, snapshot: Snapshot) -> None:
         before, self._snapshot, registry = self._snapshot, snapshot, self._context.registry
         registry["requests.nodes"].setChecked(snapshot.has_nodes)
         if before is None:
@@ -135,12 +135,12 @@ class _Requests:
                 tr("Select a request with a transactional id."),
             ),
         ):
-            why_not = partial(self._why_no_trail, name, lack)
+            why_not = partial(self._why_no_related, name, lack)
             self._context.registry.add(
                 Action(
                     name,
                     title,
-                    partial(self._follow_trail, name),
+                    partial(self._show_related, name),
                     menu=REQUESTS,
                     order=60,
                     on=[REQUEST],
@@ -153,10 +153,10 @@ class _Requests:
     def _why_no_list(self) -> str:
         return "" if self._context.stage.tab.built in self._views and self._snapshot else tr("Open the Requests page first.")
 
-    def _why_no_trail(self, name: str, lack: str) -> str:
+    def _why_no_related(self, name: str, lack: str) -> str:
         return "" if self._view is not None and name in self._view.trails else lack
 
-    def _follow_trail(self, name: str) -> None:
+    def _show_related(self, name: str) -> None:
         if (view := self._view) is not None and name in view.trails:
             view.pick(view.trails[name], as_lanes=True)
 

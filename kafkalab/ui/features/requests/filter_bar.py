@@ -95,12 +95,12 @@ class FilterBar(QWidget):
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for example, meaning in EXAMPLES.items():
-            menu.addAction(f"{tr(meaning)}\t{caption(example)}", partial(self._take_example, example))
+            menu.addAction(f"{tr(meaning)}\t{caption(example)}", partial(self._insert_example, example))
         menu.addSeparator()
         menu.addAction(tr("Filter syntax reference"), self.help_requested.emit)
         return menu
 
-    def _take_example(self, example: str) -> None:
+    def _insert_example(self, example: str) -> None:
         self.add_term(example)
         self.field.setFocus()
         self.field.cursorBackward(True, int(example.endswith("*")))

@@ -110,7 +110,7 @@ class LaneHeads(QWidget):
         for number, line in enumerate(lines):
             band = QRectF(0, number * LINE_HEIGHT, area.width(), LINE_HEIGHT)
             self._draw_arrow(painter, band, rows[line.place], line)
-            self._draw_words(painter, band, rows[line.place], line, self.theme.selection if line.place == selected else self.theme.panel)
+            self._draw_label(painter, band, rows[line.place], line, self.theme.selection if line.place == selected else self.theme.panel)
 
     def _arrange(self, needed: set[Lane], width: int) -> None:
         """Arrange the sequence diagram's lifelines. Existing lifelines are kept while there is room, so that they do not jump during
@@ -135,13 +135,13 @@ class LaneHeads(QWidget):
             top, bottom = heights.get((place, False), 0.0), heights.get((place, True), area.height())
             painter.fillRect(QRectF(self._x(self.ends_of(rows[place])[1]) - 2.5, top, 5, bottom - top), colour(self.theme.accent, 90))
 
-    def _ink(self, row: Row, line: MessageLine) -> str:
+    def _line_color(self, row: Row, line: MessageLine) -> str:
         tone = self._wording.of(row).tone
         return self.theme.tone(tone if line.is_answer or not row.api else Tone.MUTED if row.is_idle else Tone.TEXT)
 
     def _draw_arrow(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine) -> None:
         start, end = map(self._x, self.ends_of(row)[:: -1 if line.is_answer else 1])
-        y, ink, sign = band.bottom() - 5.5, self._ink(row, line), 1 if end > start else -1
+        y, ink, sign = band.bottom() - 5.5, self._line_color(row, line), 1 if end > start else -1
         is_lost = line.is_answer and not row.is_delivered
         # A broker's request to itself is drawn as a short arrow next to the broker's lifeline.
         start += 24 * (start == end)
@@ -155,14 +155,14 @@ class LaneHeads(QWidget):
             painter.setBrush(colour(ink))
             painter.drawPolygon(QPolygonF([QPointF(end, y), QPointF(end - 7 * sign, y - 3.5), QPointF(end - 7 * sign, y + 3.5)]))
 
-    def _draw_words(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine, ground: str) -> None:
+    def _draw_label(self, painter: QPainter, band: QRectF, row: Row, line: MessageLine, ground: str) -> None:
         words, font = self._wording.of(row), ui_font(FONT_SECONDARY_PX)
         parts = (words.answered, f"{words.latency} ms") if line.is_answer else (words.api, words.asked)
         text = " · ".join(filter(None, (words.answered, words.asked) if row.api_key == ZOOKEEPER_EVENT else parts))
         width = min(text_width(text, font) + 1, band.width() - TIME_WIDTH - 8)
         box = QRectF(min(min(map(self._x, self.ends_of(row))) + 12, band.width() - width - 8), band.top() + 1, width, 14)
         painter.fillRect(box, colour(ground))
-        draw_text(painter, box, text, font, self._ink(row, line))
+        draw_text(painter, box, text, font, self._line_color(row, line))
         clock = format_clock(line.at_ms + row.connection.wall_offset_ms)
         draw_text(painter, QRectF(8, band.top(), TIME_WIDTH, LINE_HEIGHT), clock, mono_font(FONT_SECONDARY_PX), self.theme.muted)
 

@@ -79,15 +79,15 @@ class Picking(QObject):
         def finish(found: list[Row]) -> None:
             self.is_complete = True
             self._next_s = time.monotonic() + max(PAUSE_S, PAUSE_PER_WORK * (time.monotonic() - began_s))
-            self._take(found)
+            self._set_rows(found)
 
-        self._job = self._jobs.start(work, owner=self, on_item=self._take, on_result=finish)
+        self._job = self._jobs.start(work, owner=self, on_item=self._set_rows, on_result=finish)
 
     def stop(self) -> None:
         """Cancel the running search."""
         if self._job is not None:
             self._job.cancel()
 
-    def _take(self, found: list[Row]) -> None:
+    def _set_rows(self, found: list[Row]) -> None:
         self.rows = found
         self.found.emit()

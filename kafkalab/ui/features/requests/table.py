@@ -86,7 +86,7 @@ class RequestsTable(RowTable):
         self.horizontalHeader().setVisible(not has_lanes)
         self.verticalHeader().setDefaultSectionSize(2 * LINE_HEIGHT if has_lanes else ROW_HEIGHT)
         self._follows = follows
-        self._show(self._requests.rows, self._home(self._requests.rows))
+        self._show(self._requests.rows, self._default_top_row(self._requests.rows))
 
     # --- rows that come and go -------------------------------------------------------------------
 
@@ -102,7 +102,7 @@ class RequestsTable(RowTable):
             self._choose(None)
         self._follows = not at_top
         is_on_first_page = self.selected is None or place_of(self.selected, rows) < self._rows_per_page()
-        self._show(rows, 0 if at_top and is_on_first_page else self._home(rows))
+        self._show(rows, 0 if at_top and is_on_first_page else self._default_top_row(rows))
 
     def go_on(self, rows: list[Row], all_rows: list[Row]) -> None:
         """Update the current list without moving the rows that the user is reading or hovering over."""
@@ -129,7 +129,7 @@ class RequestsTable(RowTable):
         self._follows = True
         self._show(self._requests.rows, len(self._requests.rows))
 
-    def _home(self, rows: list[Row]) -> int:
+    def _default_top_row(self, rows: list[Row]) -> int:
         """Return the top row index that centers the selected row. If there is no selection, return the index that shows the newest row."""
         return len(rows) if self.selected is None else place_of(self.selected, rows) - self._rows_per_page() // 2
 

@@ -67,7 +67,7 @@ class RequestsView(QWidget):
         self.links = {name: LinkLabel(context.registry[name].text()) for name in FOLLOW_ACTIONS}
         self._lay_out()
         self._connect()
-        self._show_choice()
+        self._show_selected()
 
     def _lay_out(self) -> None:
         set_background(self, "stage")
@@ -82,18 +82,18 @@ class RequestsView(QWidget):
         vbox(self.bar, *banners, (self._halves, 1), on=self, margins=(DOCK_PADDING, GAP, DOCK_PADDING, GAP), spacing=GAP)
 
     def _connect(self) -> None:
-        self._feed.advanced.connect(self._take)
+        self._feed.advanced.connect(self._apply_snapshot)
         self._feed.progressed.connect(self._show_progress)
         self._feed.failed.connect(self._show_failure)
         self._context.changed.connect(self._follow_client)
-        self._context.moment_changed.connect(self._begin_anew)
+        self._context.moment_changed.connect(self._reset_rows)
         self._context.selection.changed.connect(self._follow_client)
         self.bar.filter_changed.connect(self._ask)
         self.bar.help_requested.connect(partial(self._context.show_help, "requests.md#filters"))
         self.bar.back.clicked.connect(lambda: self.pick(None))
-        self.bar.forms.idToggled.connect(self._choose_form)
-        self.table.chosen.connect(self._show_choice)
-        self.detail.record_changed.connect(self._show_choice)
+        self.bar.forms.idToggled.connect(self._set_view_mode)
+        self.table.chosen.connect(self._show_selected)
+        self.detail.record_changed.connect(self._show_selected)
         self.table.moved.connect(self._show_newest_link)
         self.table.menu_opening.connect(self.fill_menu)
         self.newest.clicked.connect(self.table.show_newest)
@@ -107,7 +107,7 @@ class RequestsView(QWidget):
 
     def show_only(self, where: str, picked: Picked | None) -> None:
         """Choose which requests are listed, using either a filter or a set of related requests."""
-        self._empty()
+        self._clear_rows()
         self.bar.field.setText(where)
         self.pick(picked)
 
@@ -126,7 +126,7 @@ class RequestsView(QWidget):
         if self.isAncestorOf(self.window().focusWidget()):
             self.table.setFocus()
         self.bar.filter_changed.emit()
-        self._show_choice()
+        self._show_selected()
 
     # --- the feed --------------------------------------------------------------------------------
 
@@ -141,7 +141,7 @@ class RequestsView(QWidget):
             self._listing, self._asked_s = RequestListing("" if self.picking else self.bar.field.text(), self._scope()), time.monotonic()
             self._feed.serve(self._listing)
 
-    def _begin_anew(self) -> None:
+    def _reset_rows(self) -> None:
         """Discard all rows after the user seeks to another time. This includes the visible rows, because those requests may not exist at
         the new time.
         """
@@ -155,17 +155,17 @@ class RequestsView(QWidget):
         if self.isVisible() and (scope := self._scope()) is not None and scope != self._listing.scope:
             self.show_only(self.bar.field.text(), None)
 
-    def _empty(self) -> None:
+    def _clear_rows(self) -> None:
         self._shown = None
         self.table.begin([])
         self.table.set_empty_text("")
 
     @property
-    def _is_served(self) -> bool:
+    def _is_listing_active(self) -> bool:
         return self._feed.listing is self._listing
 
-    def _take(self, snapshot: Snapshot) -> None:
-        if not self._is_served:
+    def _apply_snapshot(self, snapshot: Snapshot) -> None:
+        if not self._is_listing_active:
             return
         set_role(self.bar.field, "")
         self._asked_s = float("inf")
@@ -214,7 +214,7 @@ class RequestsView(QWidget):
         self.table.set_empty_text(empty)
 
     def _show_progress(self, share: float) -> None:
-        if self._is_served and (time.monotonic() - self._asked_s) * 1000 > PROGRESS_AFTER_MS:
+        if self._is_listing_active and (time.monotonic() - self._asked_s) * 1000 > PROGRESS_AFTER_MS:
             self._say(tr("Filtering… {percent}%").format(percent=int(share * 100)), "muted")
 
     def _show_failure(self, error: Exception) -> None:
@@ -230,12 +230,12 @@ class RequestsView(QWidget):
         super().showEvent(event)
         self._follow_client()
         self._ask()
-        self._show_choice()
+        self._show_selected()
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
         self._context.services.requests.row = None
-        if self._is_served or self._feed.listing is None:
+        if self._is_listing_active or self._feed.listing is None:
             self._feed.serve(None)
         self._listing = RequestListing(self._listing.where, self._listing.scope)
         if self.picking is None:
@@ -245,7 +245,7 @@ class RequestsView(QWidget):
 
     # --- the selected row ------------------------------------------------------------------------
 
-    def _choose_form(self, form: int, is_checked: bool) -> None:
+    def _set_view_mode(self, form: int, is_checked: bool) -> None:
         if is_checked:
             self._halves.setSizes([share * 1_000 for share in LIST_SHARES[form]])
             self.table.show_lanes(bool(form))
@@ -255,7 +255,7 @@ class RequestsView(QWidget):
         self.newest.setVisible(bool(below))
         self.newest.setText("↓ " + tr("{count} newer").format(count=format_count(below)))
 
-    def _show_choice(self) -> None:
+    def _show_selected(self) -> None:
         row = self.table.selected
         if self.isVisible():
             self._context.services.requests.row = row

@@ -38,9 +38,9 @@ class RowWording:
 
     def __init__(self, node_name: Callable[[int], str]) -> None:
         self.say = WindowVoice(node_name)
-        self.of = lru_cache(ROWS_KEPT_MAX)(self._words)
+        self.of = lru_cache(ROWS_KEPT_MAX)(self._format_row)
 
-    def _words(self, row: Row) -> RowWords:
+    def _format_row(self, row: Row) -> RowWords:
         say, tone, peer = self.say, _TONES[tone_of(row)], row.connection.peer_node_id
         is_timed = row.kind == "request" and row.delivery is not Delivery.NOT_EXPECTED
         return RowWords(

@@ -36,7 +36,7 @@ def of_group(cluster: ClusterModel, group: Group) -> Victim:
     """
     own = {"group": group.group_id}
     if group.is_share_type:
-        return _of_share_group(own)
+        return _share_group_target(own)
     classics: dict[str, dict[str, Any]] = {"failed-commit": own, "expired-session": own, "moved-coordinator": own}
     if fetching := next((member for member in group.members if member.assignment), None):
         classics["moved-leader"] = {
@@ -48,7 +48,7 @@ def of_group(cluster: ClusterModel, group: Group) -> Victim:
     return Victim(Rule(api="OffsetCommit", group=group.group_id), classics)
 
 
-def _of_share_group(own: dict[str, Any]) -> Victim:
+def _share_group_target(own: dict[str, Any]) -> Victim:
     classics = {"expired-session": own, "moved-coordinator": own, "moved-leader": {**own, "api": "ShareFetch"}}
     return Victim(Rule(api="ShareFetch", **own), classics)
 
@@ -59,7 +59,7 @@ def of_client(cluster: ClusterModel, entry: ClientEntry) -> Victim:
     own: dict[str, Any] = {"app": entry.key.application, "client": entry.key.client_id or None}
     on_topic = {**own, "topic": _distinguishing_topic(cluster, entry)}
     if written is None and group in cluster.groups and cluster.groups[group].is_share_type:
-        return _of_share_group({**own, "group": group})
+        return _share_group_target({**own, "group": group})
     classics: dict[str, dict[str, Any]] = {}
     if entry.reads:
         classics["moved-leader"] = {**on_topic, "api": "Fetch"}

@@ -45,12 +45,12 @@ class RuleCard(QFrame):
         self.hits = label("", "muted")
         self.copy = LinkLabel(tr("Copy as a test"))
         self.copy.setToolTip(tr("Copies test code that adds this rule. You can choose the programming language."))
-        self.copy.clicked.connect(self._offer_languages)
+        self.copy.clicked.connect(self._show_language_menu)
         self.edit = LinkLabel(tr("Edit…"))
         self.edit.clicked.connect(self._edit)
         self.switch = QPushButton()
         self.switch.setMinimumWidth(96)
-        self.switch.clicked.connect(self._switch)
+        self.switch.clicked.connect(self._toggle)
         self.remove = QPushButton(tr("Remove"))
         self.remove.setToolTip(visible_lines(tr(COMMANDS["remove_rule"].marks.tip)))
         self.remove.clicked.connect(lambda: context.order(call("remove_rule", state.id)))
@@ -73,7 +73,7 @@ class RuleCard(QFrame):
         self.hits.setToolTip(visible_lines(trn("{n} request has matched", "{n} requests have matched", state.seen)))
         self.switch.setText(tr("Add again") if state.is_spent else tr("Disable") if state.is_on else tr("Enable"))
 
-    def _switch(self) -> None:
+    def _toggle(self) -> None:
         state = self._state
         if state.is_spent:
             add_rule(self._context, state.rule)
@@ -85,7 +85,7 @@ class RuleCard(QFrame):
 
         RuleDialog(self._context, self._state.rule, replaces=self._state.id).open()
 
-    def _offer_languages(self) -> None:
+    def _show_language_menu(self) -> None:
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for language in ("pytest", *LANGUAGES):

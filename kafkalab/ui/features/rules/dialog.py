@@ -100,13 +100,13 @@ class RuleDialog(ChangeDialog):
             if number is not None:
                 field.setValue(min(round(number), INT32_MAX))
         self._update_choices()
-        shown = self._typed()
+        shown = self._entered_rule()
         self._exact = {(name, getattr(shown, name)): getattr(rule, name) for name in ("delay_ms", "probability", "seed")}
 
     def _add_conditions(self, start: Rule) -> None:
         cluster = self._context.cluster
         self.api = self._chooser(tr("API"))
-        self._offer_apis(of_nodes=start.from_nodes)
+        self._update_api_choices(of_nodes=start.from_nodes)
         self.api.setCurrentIndex(max(0, self.api.findText(start.api or "")))
         self.app = self._name(tr("Application"), cluster.applications, start.app)
         self.client = self._name(tr("Client ID"), (key.client_id for key in client_entries(cluster)), start.client)
@@ -115,7 +115,7 @@ class RuleDialog(ChangeDialog):
         self.group = self._name(tr("Group"), cluster.groups, start.group)
         self.transactional_id = self._name(tr("Transactional id"), cluster.transactions, start.transactional_id)
         self.node = self._chooser(tr("Node"))
-        _offer(self.node, {None: tr("any"), **{node_id: node.name for node_id, node in sorted(cluster.nodes.items())}})
+        _set_choices(self.node, {None: tr("any"), **{node_id: node.name for node_id, node in sorted(cluster.nodes.items())}})
         self.from_nodes = self.add_field("", QCheckBox(tr("Match requests from nodes, not clients")))
         self.from_nodes.setChecked(start.from_nodes)
 
@@ -155,12 +155,12 @@ class RuleDialog(ChangeDialog):
         self.effect.setText(tr_message(rule_words(self.rule())) if self.problem() is None else "")
         super().check()
 
-    def _offer_apis(self, *, of_nodes: bool) -> None:
+    def _update_api_choices(self, *, of_nodes: bool) -> None:
         others = sorted(API_SPECS[key].name for key in APIS if of_nodes or API_SPECS[key].on_broker)
-        _offer(self.api, {**{name: name for name in _USUAL_APIS}, None: tr("any API"), **{name: name for name in others}})
+        _set_choices(self.api, {**{name: name for name in _USUAL_APIS}, None: tr("any API"), **{name: name for name in others}})
 
     def _update_choices(self) -> None:
-        self._offer_apis(of_nodes=self.from_nodes.isChecked())
+        self._update_api_choices(of_nodes=self.from_nodes.isChecked())
         api = self.api.currentData()
         keys = APIS if api is None else (api_named(api),)
         for name in CONDITIONS:
@@ -168,9 +168,9 @@ class RuleDialog(ChangeDialog):
         fitting = {
             effect.value: tr(title) for effect, (title, does) in _EFFECTS.items() if _is_valid(Rule(api=api, from_nodes=True, **does))
         }
-        _offer(self.then, fitting)
+        _set_choices(self.then, fitting)
         errors = [error.name for key in keys for error in errors_of(key)]
-        _offer(self.error, {name: name for name in (sorted(errors) if api is None else errors)})
+        _set_choices(self.error, {name: name for name in (sorted(errors) if api is None else errors)})
         effect = Effect(self.then.currentData())
         self.form.setRowVisible(self.error, effect is Effect.ERROR)
         self.form.setRowVisible(self.duration, effect in (Effect.DELAY, Effect.THROTTLE))
@@ -182,11 +182,11 @@ class RuleDialog(ChangeDialog):
 
         :raises InvalidRule: if the rule could never match a request.
         """
-        rule = self._typed()
+        rule = self._entered_rule()
         exact: dict[str, Any] = {name: value for (name, shown), value in self._exact.items() if getattr(rule, name) == shown}
         return checked(replace(rule, **exact))
 
-    def _typed(self) -> Rule:
+    def _entered_rule(self) -> Rule:
         is_shown, does = self.form.isRowVisible, _EFFECTS[Effect(self.then.currentData())][1]
         details = {"error": self.error.currentData(), "delay_ms": self.duration.value(), "throttle_ms": self.duration.value()}
         fields = {name: getattr(self, name) for name in ("app", "client", "topic", "group", "transactional_id")}
@@ -222,7 +222,7 @@ def _is_valid(rule: Rule) -> bool:
     return True
 
 
-def _offer(field: Chooser, titles: Mapping[Any, str]) -> None:
+def _set_choices(field: Chooser, titles: Mapping[Any, str]) -> None:
     """Replace a field's choices, keeping the current selection if it is still available."""
     if [field.itemData(place) for place in range(field.count())] != list(titles):
         chosen = field.currentText()

@@ -32,7 +32,7 @@ HELP_PAGE: Final = "rules.md#in-the-app"
 def install(context: WindowContext) -> None:
     """Install the feature. For an attached cluster, the pages are omitted and the actions are unavailable."""
     _add_actions(context)
-    _add_break(context)
+    _add_inject_action(context)
     add_request_actions(context)
     if context.cluster.attachment is None:
         _add_pages(context)
@@ -124,7 +124,7 @@ def _add_actions(context: WindowContext) -> None:
     )
 
 
-def _add_break(context: WindowContext) -> None:
+def _add_inject_action(context: WindowContext) -> None:
     """Add the *Inject fault…* action. It is a submenu in context menus. Its button and palette entry open the same menu."""
     menu = QMenu(context.window, toolTipsVisible=True)
 

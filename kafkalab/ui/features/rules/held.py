@@ -51,7 +51,7 @@ class HeldRow(NamedTuple):
         return self.held.gives_up_ms - self.now_ms
 
 
-def _patience(row: HeldRow) -> str:
+def _timeout_text(row: HeldRow) -> str:
     words = tr("in about {span} ({setting})") if row.left_ms > 0 else tr("at any moment ({setting})")
     return words.format(span=format_span(max(0.0, row.left_ms)), setting=row.held.timeout_setting)
 
@@ -61,7 +61,7 @@ COLUMNS: Final[tuple[Column[HeldRow], ...]] = (
     Column(translatable("API"), lambda row: f"{row.held.api} v{row.held.version}"),
     Column(
         translatable("Client times out"),
-        _patience,
+        _timeout_text,
         lambda row: row.left_ms,
         tone=lambda row: Tone.WARN if row.left_ms < SOON_MS else Tone.TEXT,
         tip=translatable("Estimated from the client library's default timeout, because most requests do not include the client's timeout."),
@@ -96,7 +96,7 @@ class HeldEditor(QWidget):
         self.fail = QPushButton(tr("Return an error"))
         self.errors = QMenu(self.fail)
         for error in errors_of(api_named(held.api)):
-            self.errors.addAction(error.name, partial(self._order, call("fail_held", held.id, error.name)))
+            self.errors.addAction(error.name, partial(self._send_command, call("fail_held", held.id, error.name)))
         self.fail.setMenu(self.errors)
         hint = tr("Change any field, then release the request.") if held.fields else tr("The request has no editable fields.")
         content = QWidget()
@@ -167,9 +167,9 @@ class HeldEditor(QWidget):
     def _release(self) -> None:
         if not self._problems:
             edits: dict[str, FieldValue] = checked_edits(self.held.fields, self._typed)
-            self._order(call("release", self.held.id, edits or None))
+            self._send_command(call("release", self.held.id, edits or None))
 
-    def _order(self, asked: Call) -> None:
+    def _send_command(self, asked: Call) -> None:
         if not self.is_sent:
             self.is_sent = True
             self.ordered.emit(asked)
@@ -188,7 +188,7 @@ class HeldView(StageView):
         self._is_awaited = False
         self.table = PlainTable(context, tr("Held requests"), COLUMNS, lambda row: row.held.id, (150, 150, 290, 200, 64, 64, 100))
         self.table.setFixedHeight(self.table.horizontalHeader().sizeHint().height() + ROWS_SHOWN * ROW_HEIGHT + 4)
-        self.table.selectionModel().currentRowChanged.connect(self._show_chosen)
+        self.table.selectionModel().currentRowChanged.connect(self._show_selected)
         self._body = QWidget()
         self._column = vbox(self.table, hairline(), on=self._body, margins=0, spacing=0)
         self.empty = EmptyState("")
@@ -200,7 +200,7 @@ class HeldView(StageView):
         """Focus the next held request when it arrives, unless the user has moved the focus by then."""
         self._is_awaited = True
         self.setFocus()
-        self._hand_over_focus()
+        self._focus_editor()
 
     def apply(self, changes: ChangeSet) -> None:
         """Refresh on every model update, because the times shown for the paused requests keep changing."""
@@ -220,15 +220,15 @@ class HeldView(StageView):
         self.table.source.set_rows(rows)
         if rows and not self.table.currentIndex().isValid():
             self.table.setCurrentIndex(self.table.shown.index(0, 0))
-        self._show_chosen()
+        self._show_selected()
         self._body.setVisible(bool(rows))
         self.empty.setVisible(not rows)
-        self._hand_over_focus()
+        self._focus_editor()
         waiting = [tr_message(rule_words(state.rule)) for state in cluster.rules if state.is_live and state.rule.hold]
         idle = tr("No requests are being held. To hold one, right-click a request and choose “Hold the next similar request”.")
         self.empty.set_sentence("\n".join([tr("Waiting for a request that matches:"), *waiting]) if waiting else idle)
 
-    def _hand_over_focus(self) -> None:
+    def _focus_editor(self) -> None:
         if self._is_awaited and self.editor is not None:
             self._is_awaited = False
             if self.window().focusWidget() is self:
@@ -252,7 +252,7 @@ class HeldView(StageView):
             self.editor.hide()
             self.editor = None
 
-    def _show_chosen(self) -> None:
+    def _show_selected(self) -> None:
         index = self.table.currentIndex()
         held = self.table.shown.rows[index.row()].held if index.isValid() else None
         if held is None or (self.editor is not None and self.editor.held.id == held.id):

@@ -32,7 +32,7 @@ def add_request_actions(context: WindowContext) -> None:
     for name, title, effect in entries:
         run, why_not = partial(_add, context, **effect), partial(_why_not, context, **effect)
         context.registry.add(entry(f"rules.{name}_next", title, run, why_not=why_not))
-    for name, fill in (("fail", _offer_errors), ("delay", _offer_delays)):
+    for name, fill in (("fail", _fill_error_menu), ("delay", _fill_delay_menu)):
         menu = QMenu(context.window)
         menu.aboutToShow.connect(partial(fill, context, menu))
         context.registry[f"rules.{name}_next"].setMenu(menu)
@@ -40,7 +40,7 @@ def add_request_actions(context: WindowContext) -> None:
     context.registry.add(entry("rules.add_like", tr("Custom rule…"), partial(_ask, context), why_not=why_not))
 
 
-def _like(context: WindowContext, **effect: Any) -> Rule:
+def _matching_rule(context: WindowContext, **effect: Any) -> Rule:
     """Build a fault injection rule that matches the next request similar to the selected request.
 
     :raises ValueError: if no such rule can be built. The message explains why.
@@ -62,7 +62,7 @@ def _like(context: WindowContext, **effect: Any) -> Rule:
 
 def _why_not(context: WindowContext, **effect: Any) -> str:
     try:
-        _like(context, **effect)
+        _matching_rule(context, **effect)
     except ValueError as error:
         return tr_message(str(error))
     return ""
@@ -72,16 +72,16 @@ def _add(context: WindowContext, **effect: Any) -> None:
     if reason := _why_not(context, **effect):
         context.tell(reason)
     else:
-        add_rule(context, _like(context, **effect))
+        add_rule(context, _matching_rule(context, **effect))
 
 
 def _ask(context: WindowContext) -> None:
     from kafkalab.ui.features.rules.dialog import RuleDialog
 
-    RuleDialog(context, _like(context, hold=True)).open()
+    RuleDialog(context, _matching_rule(context, hold=True)).open()
 
 
-def _offer_errors(context: WindowContext, menu: QMenu) -> None:
+def _fill_error_menu(context: WindowContext, menu: QMenu) -> None:
     from kafkalab.engine.faults.api_errors import errors_of
     from kafkalab.engine.protocol.names import api_named
 
@@ -91,7 +91,7 @@ def _offer_errors(context: WindowContext, menu: QMenu) -> None:
             menu.addAction(error.name, partial(_add, context, error=error.name))
 
 
-def _offer_delays(context: WindowContext, menu: QMenu) -> None:
+def _fill_delay_menu(context: WindowContext, menu: QMenu) -> None:
     menu.clear()
     for delay_ms in DELAYS_MS:
         menu.addAction(format_span(delay_ms), partial(_add, context, delay_ms=delay_ms))

@@ -31,7 +31,7 @@ class RuleMark(QPushButton):
         self.clicked.connect(lambda: context.show_page(HELD if context.cluster.held else RULES))
         self.hide()
         context.changed.connect(self._apply)
-        context.stage.page_changed.connect(self._withdraw_message)
+        context.stage.page_changed.connect(self._dismiss_message)
 
     def _apply(self, changes: ChangeSet) -> None:
         if Part.RULES not in changes:
@@ -51,9 +51,9 @@ class RuleMark(QPushButton):
                 client = short_client_name(fresh[0].application, fresh[0].client_id)
                 self._told = text.format(rule=fresh[0].rule_id, api=fresh[0].api, client=client)
                 context.tell(self._told, action=context.registry["rules.held"])
-        self._withdraw_message()
+        self._dismiss_message()
 
-    def _withdraw_message(self) -> None:
+    def _dismiss_message(self) -> None:
         stage = self._context.stage
         if self._told and stage.banner.text() == self._told and (stage.current == HELD or not self._context.cluster.held):
             stage.banner.dismiss()

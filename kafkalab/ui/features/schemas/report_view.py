@@ -85,7 +85,7 @@ class ReportView(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         self._theme = theme
-        self._tint()
+        self._highlight_diff()
 
     def show_report(self, report: Report) -> None:
         """Show a report and scroll to the first difference. If the same report is already displayed, the scroll position and selection are
@@ -99,12 +99,12 @@ class ReportView(QWidget):
         for verdict in self.verdicts.values():
             verdict.show_report(report)
         self.diff.setPlainText("\n".join(visible(line.expandtabs(2)) for line in report.lines))
-        self._tint()
+        self._highlight_diff()
         first = next((number for number, line in enumerate(report.lines) if line.startswith((ADDED, REMOVED))), 0)
         self.diff.setTextCursor(QTextCursor(self.diff.document().findBlockByNumber(first)))
         self.diff.centerCursor()
 
-    def _tint(self) -> None:
+    def _highlight_diff(self) -> None:
         colours, selections = {ADDED: self._theme.ok, REMOVED: self._theme.error}, []
         for number, line in enumerate(self.report.lines if self.report else ()):
             if name := colours.get(line[: len(ADDED)]):

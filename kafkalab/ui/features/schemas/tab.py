@@ -76,7 +76,7 @@ class SubjectsTab(QWidget):
     def show_topic(self, topic: str) -> None:
         """Filter the list by topic name, and select the topic's value subject or key subject."""
         self.subjects.filter.setText(f"{topic}-")
-        self._want(subject_of(topic, "value"), subject_of(topic, "key"))
+        self._request_subjects(subject_of(topic, "value"), subject_of(topic, "key"))
 
     def follow(self) -> None:
         """Reload if the registry may have changed."""
@@ -126,17 +126,17 @@ class SubjectsTab(QWidget):
             )
             return
         self._show_only(self._browser)
-        self._select_wanted()
+        self._select_requested()
         if not self.panel.is_loading:
             self.panel.reload()
 
-    def _want(self, *names: str) -> None:
+    def _request_subjects(self, *names: str) -> None:
         # Reload first, because the subject may have been registered a moment ago.
         self._query.cancel()
         self._wanted, self._revision, self._poll_at_s, self._is_loading = names, None, 0.0, False
         self.follow()
 
-    def _select_wanted(self) -> None:
+    def _select_requested(self) -> None:
         rows = self.subjects.model.rows
         name = next((name for name in (*self._wanted, self.subjects.current) if name and name in rows), rows[0] if rows else "")
         if self._wanted and name not in self._wanted:
@@ -156,4 +156,4 @@ class SubjectsTab(QWidget):
         if link is not None and link.row not in ("", self.panel.name) and link == Link.schema_subject(link.row):
             if link.row not in self.subjects.model.rows:
                 self.subjects.filter.clear()
-            self._want(link.row)
+            self._request_subjects(link.row)

@@ -59,7 +59,7 @@ def ask_to_alter(context: WindowContext, order: Order) -> None:
 
 def loss_by(context: WindowContext, topic_name: str | None, settings: Mapping[str, Setting], changes: Changes) -> str:
     """Describe the data that the config changes would delete. Empty if there is none."""
-    cluster, new = context.cluster, _in_effect(settings, changes)
+    cluster, new = context.cluster, _effective_values(settings, changes)
     if (topic := cluster.topics.get(topic_name or "")) is None:
         words = (risk_words(name, settings[name].value or "", value) for name, value in new.items())
     else:
@@ -83,15 +83,15 @@ def push_undo(context: WindowContext, topic: str | None, settings: Mapping[str, 
 
     def step(before: Changes, after: Changes) -> Change:
         # Undo and redo need confirmation if they would tighten a retention limit. Otherwise, a single keystroke could delete records.
-        present = _in_effect(settings, before)
-        if risk := _joined(risk_words(name, present[name], value) for name, value in _in_effect(settings, after).items()):
+        present = _effective_values(settings, before)
+        if risk := _joined(risk_words(name, present[name], value) for name, value in _effective_values(settings, after).items()):
             return partial(confirm_settings, context, topic, after, risk)
         return alteration(topic, after)
 
     context.undo.push(tr_message(alteration(topic, changes).text()), step(changes, old), step(old, changes))
 
 
-def _in_effect(settings: Mapping[str, Setting], changes: Changes) -> dict[str, str]:
+def _effective_values(settings: Mapping[str, Setting], changes: Changes) -> dict[str, str]:
     return {name: settings[name].default or "" if value is None else value for name, value in changes.items() if name in settings}
 
 

@@ -26,7 +26,7 @@ def _unit(name: str) -> str:
     return name.rpartition(".")[2]
 
 
-def _no_limit(name: str) -> str | None:
+def _unlimited_value(name: str) -> str | None:
     """The value that disables the config's limit, if any."""
     if name.removeprefix("log.").removeprefix("local.") in ("retention.ms", "retention.bytes"):
         return "-1"
@@ -37,7 +37,7 @@ def show_value(name: str, value: str | None) -> str:
     """Format a value in the largest unit that represents it exactly, so that it round-trips through :func:`read_value`."""
     if value is None:
         return UNKNOWN
-    if value == _no_limit(name):
+    if value == _unlimited_value(name):
         return tr("no limit")
     if _unit(name) not in _UNITS or not value.isdecimal() or not 0 < int(value) < 10**15:
         return value
@@ -53,7 +53,7 @@ def exact_words(name: str, value: str) -> str:
 def read_value(name: str, text: str, *, on_zookeeper: bool = False) -> str:
     """Convert user input to the value format that Kafka expects. Raises ValueError with a user-facing message."""
     text = text.strip()
-    if text.lower() in ("no limit", "forever", "unlimited", tr("no limit")) and (unlimited := _no_limit(name)):
+    if text.lower() in ("no limit", "forever", "unlimited", tr("no limit")) and (unlimited := _unlimited_value(name)):
         return unlimited
     definition = (_ZOOKEEPER_DEFINITIONS if on_zookeeper else _DEFINITIONS).get(name)
     if definition is not None and definition.type in (ConfigType.INT, ConfigType.LONG):
@@ -79,4 +79,4 @@ def choices_of(name: str) -> list[str]:
         return ["true", "false"]
     if definition is not None and isinstance(definition.valid, OneOf | ListOf):
         return list(definition.valid.words)
-    return [tr("no limit")] if _no_limit(name) else []
+    return [tr("no limit")] if _unlimited_value(name) else []

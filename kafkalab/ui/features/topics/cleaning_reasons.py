@@ -19,7 +19,7 @@ so users set a huge number instead.
 """
 
 
-class _SpanVoice(WindowVoice):
+class _SpanFormatter(WindowVoice):
     def span(self, value_ms: float) -> str:
         return plain_span(value_ms)
 
@@ -34,11 +34,11 @@ def cleaning_words(cluster: ClusterModel, replica: Replica) -> str:
     now_ms = cluster.now_ms + (0 if node is None else node.clock_offset_s * 1000)
     if (facts := replica.outline.cleaner) is None:
         return _retention(replica, now_ms)
-    if why := why_stopped(facts, _SpanVoice()):
+    if why := why_stopped(facts, _SpanFormatter()):
         return why
     if facts.state is CleanerState.RUNNING:
         return tr("Compaction is running.")
-    sentences = (_ratio(replica, facts), why_limited(facts, now_ms, _SpanVoice()), _active(replica, facts, now_ms))
+    sentences = (_ratio(replica, facts), why_limited(facts, now_ms, _SpanFormatter()), _active(replica, facts, now_ms))
     return " ".join(filter(None, (*sentences, _tombstones(replica, now_ms))))
 
 

@@ -29,11 +29,11 @@ def install(context: WindowContext) -> None:
     _add_pages(context)
     _TopicActions(context).register()
     add_leader_actions(context)
-    _add_questions(context)
+    _add_confirmations(context)
     context.add_inspector_button([LinkKind.TOPIC], "topics.settings", tr("Configs"))
 
 
-def _add_questions(context: WindowContext) -> None:
+def _add_confirmations(context: WindowContext) -> None:
     def ask(order: Order) -> None:
         from kafkalab.ui.features.topics.questions import ASKERS
 

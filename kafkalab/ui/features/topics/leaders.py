@@ -90,11 +90,11 @@ def add_leader_actions(context: WindowContext) -> None:
         Action(
             "partition.reassign_back",
             tr("Cancel reassignment"),
-            lambda: why_not(_why_not_back) or context.gateway.do(asked("reassign", None)),
+            lambda: why_not(_why_no_cancel) or context.gateway.do(asked("reassign", None)),
             menu="Topic",
             on=_KINDS,
             tip=tr("Restores the original replicas and removes any replicas that were being added."),
-            why_not=partial(why_not, _why_not_back),
+            why_not=partial(why_not, _why_no_cancel),
         ),
     )
 
@@ -117,5 +117,5 @@ def _why_not_unclean(partition: Partition) -> str:
     )
 
 
-def _why_not_back(partition: Partition) -> str:
+def _why_no_cancel(partition: Partition) -> str:
     return "" if partition.is_moving else tr("{partition} has no reassignment in progress.").format(partition=partition.topic_partition)

@@ -40,7 +40,7 @@ class TopicView(StageView):
         self.chooser.setMinimumWidth(132)
         self.panel = LogPanel(context, self._scene, self.chooser)
         self.picture = self.exported_picture = self.panel.picture
-        self.segments = SegmentsPanel(context, self._order)
+        self.segments = SegmentsPanel(context, self._run_command)
         self._page = QWidget()
         margins = (DOCK_PADDING, 10, DOCK_PADDING, 6)
         vbox(*context.services.ledger_tiles(TOPIC), (self.panel, 100), (self.segments, 1), on=self._page, margins=margins, spacing=8)
@@ -52,14 +52,14 @@ class TopicView(StageView):
         self._stack.addWidget(self._empty)
         self.chooser.activated.connect(lambda index: self.go_to(index - 1, None))
         self.picture.activated.connect(self._open)
-        context.selection.changed.connect(self._follow)
-        self._follow(context.selection.latest(*TOPIC_KINDS))
+        context.selection.changed.connect(self._on_selection_changed)
+        self._on_selection_changed(context.selection.latest(*TOPIC_KINDS))
         self.refresh()
 
     def refresh(self) -> None:
         """Show the current state of the topic."""
         super().refresh()
-        self._take_topic()
+        self._sync_topic()
         topic, shown = self._context.cluster.topics.get(self.topic_name), self._partition()
         self._stack.setCurrentWidget(self._empty if topic is None else self._page)
         words = tr("Partition {number}")
@@ -71,7 +71,7 @@ class TopicView(StageView):
 
     def go_to(self, partition: int, offsets: range | None) -> None:
         """Show one partition's replicas, or all partitions. If ``offsets`` is given, zoom to that range."""
-        self._take_topic()
+        self._sync_topic()
         self._number, selection = partition, self._context.selection
         if selection.link is not None and selection.link.topic_partition is not None:
             selection.select(Link.topic(self.topic_name) if partition == ALL else Link.of_partition(self.topic_name, partition))
@@ -79,7 +79,7 @@ class TopicView(StageView):
         if offsets is not None and (shown := self._partition()) is not None:
             self.picture.show_offsets(shown.topic_partition, offsets)
 
-    def _take_topic(self) -> None:
+    def _sync_topic(self) -> None:
         if (name := self._context.topic) != self.topic_name:
             self.topic_name, self._number = name, None
         if self._number is None and (topic := self._context.cluster.topics.get(name)) is not None:
@@ -91,7 +91,7 @@ class TopicView(StageView):
     def _partition(self) -> Partition | None:
         return self._context.cluster.partition(self.topic_name, self._number or 0)
 
-    def _order(self, command: str) -> None:
+    def _run_command(self, command: str) -> None:
         shown = self._partition()
         self._context.order(call(command, self.topic_name, None if shown is None else shown.partition))
 
@@ -101,9 +101,9 @@ class TopicView(StageView):
             return replica_scene(cluster, partition)
         return topic_scene(cluster, cluster.topics[self.topic_name]) if self.topic_name in cluster.topics else Scene()
 
-    def _follow(self, link: Link | None) -> None:
+    def _on_selection_changed(self, link: Link | None) -> None:
         if link is not None and link.kind in TOPIC_KINDS:
-            self._take_topic()
+            self._sync_topic()
             if link.topic_partition is not None and self._number != ALL:
                 self._number = link.partition
             self._refresh_when_seen()

@@ -64,7 +64,7 @@ class TopicsOverview(StageView):
         self.panel.head.addWidget(self.internal)
         self.panel.activated.connect(lambda row: context.show_link(row.topic.link))
         stage_column(self).addWidget(self.panel)
-        context.gateway.finished.connect(self._ask_again)
+        context.gateway.finished.connect(self._invalidate)
 
     def refresh(self) -> None:
         """Show the current values."""
@@ -91,7 +91,7 @@ class TopicsOverview(StageView):
         )
         self.panel.set_rows(rows, " · ".join(summary))
 
-    def _ask_again(self) -> None:
+    def _invalidate(self) -> None:
         self._query.cancel()
 
     def _show_internal(self, is_shown: bool) -> None:

@@ -117,7 +117,7 @@ class DeleteRecordsDialog(ChangeDialog):
         self.add_preview(self.preview)
         self.before.textChanged.connect(self._edited)
         self.partition.currentIndexChanged.connect(self._edited)
-        context.changed.connect(self._ask_again)
+        context.changed.connect(self._refresh_if_due)
         self._ask()
 
     def read(self) -> Call:
@@ -138,7 +138,7 @@ class DeleteRecordsDialog(ChangeDialog):
         self._show([])
         self._ask()
 
-    def _ask_again(self) -> None:
+    def _refresh_if_due(self) -> None:
         if (self._failure or self._keeps_counting) and self._query.is_due(ASK_AGAIN_S):
             self._ask()
 

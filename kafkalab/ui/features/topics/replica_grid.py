@@ -75,7 +75,7 @@ class ReplicaGrid(PlainTable[Partition]):
         self._dragged: tuple[Partition, int] | None = None
         self._over: int | None = None
         self.setMouseTracking(True)
-        self.menu_opening.connect(self._offer_moves)
+        self.menu_opening.connect(self._fill_menu)
 
     def _broker_in(self, column: int) -> int | None:
         return self.brokers[column - 1] if 1 <= column <= len(self.brokers) else None
@@ -103,7 +103,7 @@ class ReplicaGrid(PlainTable[Partition]):
     def _move(self, partition: Partition, source: int, target: int) -> None:
         self._request(partition, [target if broker_id == source else broker_id for broker_id in partition.replica_ids])
 
-    def _offer_moves(self, menu: QMenu, index: QModelIndex) -> None:
+    def _fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
         partition, broker = self.shown.rows[index.row()], self._broker_in(index.column())
         if broker is None or not self._can_move(partition):
             return

@@ -63,8 +63,8 @@ class TrafficControls(QWidget):
         self._rate.setAccessibleName(tr("Records per second"))
         self._settle = QTimer(self, singleShot=True, interval=SETTLE_MS)
         self._settle.timeout.connect(lambda: self.rate_wanted.emit(float(self._rate.value())))
-        self._slider.valueChanged.connect(self._slid)
-        self._rate.valueChanged.connect(self._typed)
+        self._slider.valueChanged.connect(self._on_slider_moved)
+        self._rate.valueChanged.connect(self._on_rate_typed)
         self._acks: dict[str, QPushButton] = {}
         group = QButtonGroup(self)
         choices = hbox(spacing=4)
@@ -118,12 +118,12 @@ class TrafficControls(QWidget):
         """Set the rate in the controls."""
         self._rate.setValue(rate)
 
-    def _slid(self, step: int) -> None:
+    def _on_slider_moved(self, step: int) -> None:
         with QSignalBlocker(self._rate):
             self._rate.setValue(rate_of(step))
         self._settle.start()
 
-    def _typed(self, rate: int) -> None:
+    def _on_rate_typed(self, rate: int) -> None:
         with QSignalBlocker(self._slider):
             self._slider.setValue(step_of(rate))
         self._settle.start()

@@ -39,7 +39,7 @@ class SampleTraffic(QObject):
                 shortcut="Ctrl+T",
                 tip=tr("Runs one producer of keyed records and two consumer groups on a demo topic."),
                 label=lambda: tr("Stop demo traffic") if gateway.workload_running else tr("Start demo traffic"),
-                why_not=self._why_no_switch,
+                why_not=self._why_no_toggle,
             ),
             Action(
                 "traffic.settings",
@@ -67,13 +67,13 @@ class SampleTraffic(QObject):
         else:
             self._gateway.start_workload()
 
-    def _why_no_switch(self) -> str:
+    def _why_no_toggle(self) -> str:
         if any(command.name in ("start_workload", "stop_workload") for command in self._gateway.under_way):
             return tr("The demo traffic is starting or stopping.")
         return "" if self._context.bootstrap else tr("The cluster is still starting.")
 
     def _why_no_start(self) -> str:
-        return tr("The demo traffic is already running.") if self._gateway.workload_running else self._why_no_switch()
+        return tr("The demo traffic is already running.") if self._gateway.workload_running else self._why_no_toggle()
 
     def _is_producer(self, link: Link, client_id: str) -> bool:
         cluster = self._context.cluster

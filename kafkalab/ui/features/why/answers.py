@@ -38,7 +38,7 @@ class Answer(NamedTuple):
     advice: str = ""
 
 
-class _ShortVoice(WindowVoice):
+class _ShortFormatter(WindowVoice):
     def message(self, message: str) -> str:
         return short_cause(message)
 
@@ -47,7 +47,7 @@ def answer(cluster: ClusterModel, question: Question) -> Answer:
     """Explain what caused the event, error, count or state that the user asked about. The result lists the recorded events that led up to
     it. The list is empty if no relevant events were recorded.
     """
-    tracer, advice = Tracer(cluster.events, _ShortVoice(cluster.node_name)), ""
+    tracer, advice = Tracer(cluster.events, _ShortFormatter(cluster.node_name)), ""
     match question:
         case ev.GroupStateChanged():
             return answer(cluster, Moment(Link.group(question.group_id), question.at_ms))

@@ -158,11 +158,11 @@ class WhyPanel(StageView):
         last = len(found.steps) - 1
         self.rows = [StepRow(self._context, step, is_first=not place, is_last=place == last) for place, step in enumerate(found.steps)]
         for row in self.rows:
-            row.chosen.connect(partial(self._follow, row))
+            row.chosen.connect(partial(self._go_to_step, row))
             row.request_chosen.connect(partial(self._show_request, row.step))
             self._steps.addWidget(row)
 
-    def _follow(self, row: StepRow) -> None:
+    def _go_to_step(self, row: StepRow) -> None:
         context, step = self._context, row.step
         # Remember the current time, so that the explanation is not rebuilt after the rewind. A rebuilt explanation would be incomplete,
         # because the rewound model does not contain the later events.

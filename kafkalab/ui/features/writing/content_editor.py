@@ -92,7 +92,7 @@ class ContentEditor(QWidget):
         self.null.setAccessibleName(f"{title}: null")
         self.null.toggled.connect(self._edited)
         self.text = _TextEdit()
-        self.text.paste_refused.connect(self._refuse_paste)
+        self.text.paste_refused.connect(self._reject_paste)
         self.text.setAccessibleName(title)
         self.text.setProperty("face", "mono")
         self.text.textChanged.connect(self._typed)
@@ -195,7 +195,7 @@ class ContentEditor(QWidget):
         else:
             self._check.run(size_of, lambda size: self._tell(format_bytes(size), warning), self._show_failure)
 
-    def _refuse_paste(self) -> None:
+    def _reject_paste(self) -> None:
         self._check.cancel()
         self._tell(self.note.text(), tr("The text is too large to paste. Save it to a file and import the file."), "error")
 

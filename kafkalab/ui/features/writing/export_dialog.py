@@ -39,9 +39,9 @@ class ExportDialog(RecordsDialog):
         self.source.addItems([source.title for source in sources])
         self.kind = Chooser(tr("Format"))
         self.kind.addItems(["JSON Lines", "CSV"])
-        self.kind.activated.connect(self._rename)
+        self.kind.activated.connect(self._update_extension)
         self.file = FileField(tr("Output file"), "JSON Lines, CSV (*.jsonl *.csv)", for_saving=True)
-        self.file.edit.textChanged.connect(self._follow_name)
+        self.file.edit.textChanged.connect(self._on_path_changed)
         self.form.addRow(tr("Records"), self.source)
         self.form.addRow(tr("Format"), self.kind)
         self.form.addRow(tr("File"), self.file)
@@ -53,7 +53,7 @@ class ExportDialog(RecordsDialog):
         if path is None:
             self.say(tr("Enter a file name."), "error")
             return
-        self._follow_name()
+        self._on_path_changed()
         if self._replaced not in (None, warned_of):
             return
 
@@ -93,11 +93,11 @@ class ExportDialog(RecordsDialog):
             return path
         return path.with_suffix(suffix) if typed in _SUFFIXES else Path(f"{path}{suffix}")
 
-    def _rename(self) -> None:
+    def _update_extension(self) -> None:
         if (path := self._path()) is not None:
             self.file.edit.setText(str(path))
 
-    def _follow_name(self) -> None:
+    def _on_path_changed(self) -> None:
         if (typed := self.file.path()) is not None and typed.suffix.lower() in _SUFFIXES:
             self.kind.setCurrentIndex(_SUFFIXES.index(typed.suffix.lower()))
         path = self._path()

@@ -185,10 +185,10 @@ class ImportDialog(BulkDialog):
         )
         file = RecordFile(options)
         topic, codec, access = self.topic.currentText(), self.codec.currentIndex(), self.context.gateway.access()
-        self._say_checked(0)
-        self._check.run(check, lambda outcome: self._show(file, *outcome), refuse, self._say_checked)
+        self._show_check_progress(0)
+        self._check.run(check, lambda outcome: self._show(file, *outcome), refuse, self._show_check_progress)
 
-    def _say_checked(self, count: int) -> None:
+    def _show_check_progress(self, count: int) -> None:
         self.say(tr("Checking the file: {count} records so far…").format(count=format_count(count)))
 
     def _show_options(self, survey: Survey) -> None:

@@ -46,7 +46,7 @@ class RecordForm(QObject):
         self.timestamp.textChanged.connect(self.changed)
         self.partition.activated.connect(self.changed)
         dialog.topic.currentIndexChanged.connect(self._change_topic)
-        dialog.context.changed.connect(self._follow_cluster)
+        dialog.context.changed.connect(self._on_cluster_changed)
         self._change_topic()
         self.set_partition(partition)
         self.value.text.setFocus()
@@ -80,6 +80,6 @@ class RecordForm(QObject):
         self.set_partition(None)
         self.follow_formats()
 
-    def _follow_cluster(self) -> None:
+    def _on_cluster_changed(self) -> None:
         if self._dialog.isVisible():
             self.set_partition(self._partition())

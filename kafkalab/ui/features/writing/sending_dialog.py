@@ -44,13 +44,13 @@ class SendingDialog(RecordsDialog):
         row.setStretch(0, 4)
         self.form.addRow(tr("Topic"), row)
         known = context.cluster.topics.get(topic)
-        self._offer_topics(topic if known is not None and not known.internal else "")
-        context.changed.connect(self._follow_cluster)
+        self._update_topic_choices(topic if known is not None and not known.internal else "")
+        context.changed.connect(self._on_cluster_changed)
         context.closing.connect(self.drop_sending)
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
-        self._follow_cluster()
+        self._on_cluster_changed()
 
     def dispose(self) -> None:
         self.drop_sending()
@@ -80,7 +80,7 @@ class SendingDialog(RecordsDialog):
             ) as client:
                 sending.run(client, lambda count: job.report((count, sending.count)))
 
-        self.start(self.context.jobs, send, tr("Writing to {topic}…").format(topic=sending.producer.topic), self._say_retry)
+        self.start(self.context.jobs, send, tr("Writing to {topic}…").format(topic=sending.producer.topic), self._show_retry)
 
     def next_sending(self) -> Sending:
         """Return the send operation to run next.
@@ -105,15 +105,15 @@ class SendingDialog(RecordsDialog):
         else:
             self.conclude(f"{explain(error)}\n{self.report(sending, error)}", "warn" if isinstance(error, Cancelled) else "error")
 
-    def _say_retry(self, error: Exception) -> None:
+    def _show_retry(self, error: Exception) -> None:
         reason = explain(error)
         self.say(reason if isinstance(error, Throttled) else tr("Retrying: {reason}").format(reason=reason), "warn")
 
-    def _follow_cluster(self) -> None:
+    def _on_cluster_changed(self) -> None:
         if self.isVisible() and not self.topic.view().isVisible():
-            self._offer_topics(self.topic.currentText())
+            self._update_topic_choices(self.topic.currentText())
 
-    def _offer_topics(self, chosen: str) -> None:
+    def _update_topic_choices(self, chosen: str) -> None:
         # Keep a deleted topic selected, so that records are not accidentally sent to an adjacent topic in the list.
         names = {name for name, topic in self.context.cluster.topics.items() if not topic.internal} | {chosen}
         self.topic.offer(sorted(names - {""}), chosen)
@@ -160,13 +160,13 @@ class BulkDialog(SendingDialog):
 
     def progressed(self, done: int, total: int) -> None:
         super().progressed(done, total)
-        self.say(_share(done, total))
+        self.say(_progress_text(done, total))
 
     def report(self, sending: Sending, error: Exception | None) -> str:
         producer = sending.producer
         if error is None:
             return trn("Wrote {n} record to {topic}.", "Wrote {n} records to {topic}.", producer.acknowledged, topic=producer.topic)
-        sentences = [_share(producer.acknowledged, sending.count)]
+        sentences = [_progress_text(producer.acknowledged, sending.count)]
         if producer.in_doubt:
             sentences.append(tr("{count} more may have been stored.").format(count=format_count(producer.in_doubt)))
         if self.sending is not None:
@@ -184,5 +184,5 @@ class BulkDialog(SendingDialog):
         self.submit_button.setText(tr("Continue") if is_interrupted else self._verb)
 
 
-def _share(done: int, total: int) -> str:
+def _progress_text(done: int, total: int) -> str:
     return tr("{done} of {total} records written.").format(done=format_count(done), total=format_count(total))

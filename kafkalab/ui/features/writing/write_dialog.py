@@ -93,8 +93,8 @@ class ResendDialog(WriteDialog):
         record.key.load(original.key, key_format)
         record.value.load(original.value, value_format)
         record.headers.load(original.headers)
-        record.key.changed.connect(self._propose_partition)
-        record.partition.activated.connect(self._respect_partition)
+        record.key.changed.connect(self._suggest_partition)
+        record.partition.activated.connect(self._mark_partition_chosen)
 
     def prefill(self, command: Call) -> None:
         """Ignore the prefill request, so that the fields keep the original record's values."""
@@ -109,10 +109,10 @@ class ResendDialog(WriteDialog):
             self.hide()
         super().ended(error)
 
-    def _respect_partition(self) -> None:
+    def _mark_partition_chosen(self) -> None:
         self._is_partition_chosen = True
 
-    def _propose_partition(self) -> None:
+    def _suggest_partition(self) -> None:
         # If the topic and key are unchanged, send the copy to the original record's partition. Hashing the key again could pick another
         # partition, because some clients, such as librdkafka, use a different default hash.
         if not self._is_partition_chosen:

@@ -105,7 +105,7 @@ class ZnodeTree(RowTable):
         self.scrollTo(self.currentIndex())
 
     def _arrange(self) -> None:
-        self.rows.set_rows(self.found(self._words) if self._words else self._branches())
+        self.rows.set_rows(self.found(self._words) if self._words else self._tree_rows())
 
     def found(self, words: list[str]) -> list[ZnodeRow]:
         """Return the znodes whose path or value contains all the given words. The words must be lowercase."""
@@ -117,7 +117,7 @@ class ZnodeTree(RowTable):
             texts = {path: text for path, text in texts.items() if word in text}
         return [row for row in self._listed if row.path in texts]
 
-    def _branches(self) -> list[ZnodeRow]:
+    def _tree_rows(self) -> list[ZnodeRow]:
         rows, waiting = [], sorted(self.children_of.get("", ()), key=natural, reverse=True)
         while waiting:
             path = waiting.pop()

@@ -151,12 +151,12 @@ class ZooKeeperView(StageView):
         if self.value.toPlainText() != (value := visible_lines(value)):
             self.value.setPlainText(value)
         self.value.setVisible(bool(value))
-        for shown, text in ((self.stat, self._stat_words(path, znode)), (self.zxids, zxids)):
+        for shown, text in ((self.stat, self._stat_text(path, znode)), (self.zxids, zxids)):
             if shown.text() != text:
                 shown.setText(text)
             shown.setVisible(bool(text))
 
-    def _stat_words(self, path: str, znode: ZnodeLevel | None) -> str:
+    def _stat_text(self, path: str, znode: ZnodeLevel | None) -> str:
         if znode is None:
             return tr("Select a znode to see its value and watchers.")
         lines = [

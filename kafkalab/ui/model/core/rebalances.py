@@ -58,7 +58,7 @@ class RebalanceLog:
         is_new_coordinator = level.coordinator_epoch > self._coordinator_epoch
         is_current = level.generation >= self._generation + (self._open is not None)
         if is_new_coordinator or (is_current and not is_rebalancing):
-            self._cut_short(now_ms)
+            self._interrupt(now_ms)
             self._missed_beginning = is_rebalancing
             self._generation, self._coordinator_epoch = level.generation, level.coordinator_epoch
             self._members = {
@@ -122,9 +122,9 @@ class RebalanceLog:
             }
             self._open = None
         elif len(rebalance.steps) >= STEPS_MAX:
-            self._cut_short(at_ms)
+            self._interrupt(at_ms)
 
-    def _cut_short(self, at_ms: float) -> None:
+    def _interrupt(self, at_ms: float) -> None:
         if self._open is not None:
             self._open.ended_ms, self._open.is_cut_short = at_ms, True
             self._open = None

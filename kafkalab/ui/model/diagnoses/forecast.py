@@ -63,7 +63,7 @@ def loss_words(topic: Topic, rows: Sequence[SegmentForecast], groups: Iterable[G
     """Describe the data that would be lost by changing a config from ``old`` to ``new``, or return an empty string if there is no loss.
     ``rows`` is the forecast with the change applied.
     """
-    if _begins_compaction(name, old, new) or not all(map(_are_segments_known, topic.partitions.values())):
+    if _enables_compaction(name, old, new) or not all(map(_are_segments_known, topic.partitions.values())):
         return risk_words(name, old, new)
     lost = [row for row in rows if row.changed.due_ms < min(SOON_MS, row.present.due_ms)]
     if not lost:
@@ -110,7 +110,7 @@ def risk_words(name: str, old: str, new: str) -> str:
     risk. ``name`` may also be a broker config that sets a topic default.
     """
     name = name.removeprefix("log.")
-    if _begins_compaction(name, old, new):
+    if _enables_compaction(name, old, new):
         return tr("Compaction deletes all but the latest record for each key.")
     return tr("Records beyond the new limit are deleted at the next retention check.") if _is_stricter(name, old, new) else ""
 
@@ -131,7 +131,7 @@ def unread_words(groups: Iterable[Group], before: Mapping[TopicPartition, int]) 
     return tr("Not yet read by {groups}.").format(groups=join_names([short_name(name) for name in sorted(behind)])) if behind else ""
 
 
-def _begins_compaction(name: str, old: str, new: str) -> bool:
+def _enables_compaction(name: str, old: str, new: str) -> bool:
     return name == "cleanup.policy" and "compact" in new and "compact" not in old
 
 

@@ -56,7 +56,7 @@ def judge(
     starting = [node for node in nodes if node.state is NodeState.STARTING]
     counts = {"under_replicated": len(under_replicated), "leaderless": len(leaderless), "waiting": len(waiting)}
     if starting and not trouble and (is_starting or not had_quorum):
-        return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
+        return Health(HealthLevel.STARTING, _startup_text(nodes), starting[0].link, **counts)
     if quorum_leader < 0 or is_majority_away:
         if not had_quorum:
             return Health(HealthLevel.STARTING, tr("Starting") if starting or not trouble else tr("Not started"), Link.cluster(), **counts)
@@ -76,7 +76,7 @@ def judge(
         text = (
             trn("Degraded · acks=all blocked, {n} link down", "Degraded · acks=all blocked, {n} links down", cuts)
             if cuts and not trouble
-            else _waits_for(awaited)
+            else _blocked_writes_text(awaited)
         )
         return Health(HealthLevel.DEGRADED, text, culprit or Link.of_partition(*min(waiting)), **counts)
     if under_replicated:
@@ -92,7 +92,7 @@ def judge(
         )
         return Health(HealthLevel.DEGRADED, text, node.link, **counts)
     if starting:
-        return Health(HealthLevel.STARTING, _starting_words(nodes), starting[0].link, **counts)
+        return Health(HealthLevel.STARTING, _startup_text(nodes), starting[0].link, **counts)
     if cuts:
         return Health(
             HealthLevel.DEGRADED,
@@ -133,7 +133,7 @@ def blame_machine(health: Health) -> Health:
     )
 
 
-def _starting_words(nodes: Sequence[Node]) -> str:
+def _startup_text(nodes: Sequence[Node]) -> str:
     """Describe the startup progress. While brokers are loading their logs, which can take minutes, report the loading progress. Otherwise,
     report how many brokers have started.
     """
@@ -149,7 +149,7 @@ def _starting_words(nodes: Sequence[Node]) -> str:
     )
 
 
-def _waits_for(broker_ids: Sequence[int]) -> str:
+def _blocked_writes_text(broker_ids: Sequence[int]) -> str:
     if not broker_ids:
         return tr("Degraded · acks=all blocked")
     if len(broker_ids) == 1:

@@ -88,9 +88,9 @@ def compose_notice(
         return None
     out = [node for node in nodes if node.state not in (NodeState.IN_SERVICE, NodeState.STARTING)]
     cuts = faults.cuts
-    cut_links = _cut_words(cuts, name_of) if cuts else ""
+    cut_links = _cut_links_text(cuts, name_of) if cuts else ""
     if ensemble is not None and health.level in (HealthLevel.NO_QUORUM, HealthLevel.NO_CONTROLLER):
-        sentences = _without_controller(nodes, out, health, costs, ensemble)
+        sentences = _no_controller_text(nodes, out, health, costs, ensemble)
         needed_first = sorted(out, key=lambda node: node.is_zookeeper == (ensemble.leader_id >= 0))
         actions = _actions(needed_first, cuts, health.link)
         return Notice.of_sentences([cut_links, *sentences], actions, Tone.ERROR)
@@ -98,9 +98,9 @@ def compose_notice(
         # Controllers come first, because a restarted broker cannot be unfenced without a quorum.
         controllers_first = sorted(out, key=lambda node: not node.is_controller)
         if quorum.leader_id >= 0:
-            sentences = [_state_words(out), _majority_words(nodes, out, quorum), _worst(health, costs)]
+            sentences = [_state_text(out), _majority_lost_text(nodes, out, quorum), _worst_impact_text(health, costs)]
         elif _has_running_broker(nodes):
-            sentences = [tr("The controller quorum has no leader."), _what_still_works(health, costs)]
+            sentences = [tr("The controller quorum has no leader."), _available_operations_text(health, costs)]
         else:
             sentences = [tr("The quorum has no leader and all brokers are down. Reads and writes are unavailable.")]
         if starting := [node for node in nodes if _is_starting(node)]:
@@ -111,13 +111,13 @@ def compose_notice(
     actions = _actions(helpful, cuts, Link.quorum() if ensemble is None else Link.controller())
     brokers = [node for node in out if node.is_broker]
     if brokers:
-        return _without_brokers(nodes, brokers, health, outages, cuts, costs, actions)
-    cost = _worst(health, costs)
+        return _offline_brokers_notice(nodes, brokers, health, outages, cuts, costs, actions)
+    cost = _worst_impact_text(health, costs)
     if out:
-        return Notice.of_sentences([_state_words(out), _majority_words(nodes, out, quorum), cost], actions)
+        return Notice.of_sentences([_state_text(out), _majority_lost_text(nodes, out, quorum), cost], actions)
     if cuts:
-        return Notice(cut_links, cost or _session_warning(nodes, faults, ensemble) or _nothing_worse(cuts, quorum, name_of), actions)
-    coming = [_starting_words(node) for node in nodes if _is_starting(node)]
+        return Notice(cut_links, cost or _session_warning(nodes, faults, ensemble) or _harmless_cut_words(cuts, quorum, name_of), actions)
+    coming = [_startup_text(node) for node in nodes if _is_starting(node)]
     return Notice.of_sentences(
         [*coming[:1], cost],
         (NoticeAction(tr("Show details"), "show", health.link), NoticeAction(tr("Show the failover"), "show", Link.failover())),
@@ -133,14 +133,14 @@ def starvation_notice(health: Health, costs: Costs, *, has_quorum: bool = True) 
     elif health.level in (HealthLevel.HEALTHY, HealthLevel.STARTING):
         cost = tr("Requests are slow, and healthy nodes may time out.")
     else:
-        cost = _worst(health, Costs(below_min_isr=costs.below_min_isr)) or tr("Healthy nodes are timing out.")
+        cost = _worst_impact_text(health, Costs(below_min_isr=costs.below_min_isr)) or tr("Healthy nodes are timing out.")
     return Notice(tr("This machine is overloaded: the nodes are waiting for CPU time."), cost)
 
 
-def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
+def _majority_lost_text(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) -> str:
     """Describe the loss of the quorum majority. The leader keeps its role for the few seconds that it takes to detect the loss."""
     if any(node.is_zookeeper for node in out):
-        return _ensemble_words(nodes, out)
+        return _ensemble_text(nodes, out)
     voters = {node.node_id for node in voters_of(nodes, quorum)}
     count = len(voters - {node.node_id for node in out})
     if 2 * count <= len(voters):
@@ -152,7 +152,7 @@ def _majority_words(nodes: Sequence[Node], out: Sequence[Node], quorum: Quorum) 
     )
 
 
-def _ensemble_words(nodes: Sequence[Node], out: Sequence[Node]) -> str:
+def _ensemble_text(nodes: Sequence[Node], out: Sequence[Node]) -> str:
     total = sum(node.is_zookeeper for node in nodes)
     count = total - sum(node.is_zookeeper for node in out)
     if 2 * count > total:
@@ -160,21 +160,25 @@ def _ensemble_words(nodes: Sequence[Node], out: Sequence[Node]) -> str:
     return tr("ZooKeeper needs {needed} of its {total} servers.").format(needed=total // 2 + 1, total=total) if total > 1 else ""
 
 
-def _without_controller(nodes: Sequence[Node], out: Sequence[Node], health: Health, costs: Costs, ensemble: Ensemble) -> list[str]:
+def _no_controller_text(nodes: Sequence[Node], out: Sequence[Node], health: Health, costs: Costs, ensemble: Ensemble) -> list[str]:
     """Build the notice text for a ZooKeeper-mode cluster that has no ZooKeeper leader or no controller."""
     seat = ensemble.znode(CONTROLLER_PATH)
     servers = [node for node in out if node.is_zookeeper]
     if ensemble.leader_id < 0:
         is_minority = 2 * len(servers) >= sum(node.is_zookeeper for node in nodes)
-        lost = [_state_words(servers) if servers else "", _ensemble_words(nodes, out) if is_minority else tr("ZooKeeper has no leader.")]
+        lost = [_state_text(servers) if servers else "", _ensemble_text(nodes, out) if is_minority else tr("ZooKeeper has no leader.")]
     elif holder := [node for node in nodes if node.node_id == ensemble.holder_id]:
         held = tr("Broker {id} owns the /controller znode until its session expires.").format(id=ensemble.holder_id)
-        lost = [_state_words(holder) if holder[0] in out else "", held]
+        lost = [_state_text(holder) if holder[0] in out else "", held]
     elif seat is not None and (not seat.owner or seat.owner in ensemble.sessions):
         lost = [tr("No broker can become the controller while the /controller znode exists.")]
     else:
         lost = [tr("No broker is currently the controller.")]
-    rest = _what_still_works(health, costs) if _has_running_broker(nodes) else tr("All brokers are down. Reads and writes are unavailable.")
+    rest = (
+        _available_operations_text(health, costs)
+        if _has_running_broker(nodes)
+        else tr("All brokers are down. Reads and writes are unavailable.")
+    )
     return [*lost, rest]
 
 
@@ -196,7 +200,7 @@ def _has_running_broker(nodes: Sequence[Node]) -> bool:
     return any(node.is_broker and not node.is_down and node.state is not NodeState.PAUSED and not _is_starting(node) for node in nodes)
 
 
-def _starting_words(node: Node) -> str:
+def _startup_text(node: Node) -> str:
     name = _names([node])
     return (
         tr("{name} is starting: {progress}.").format(name=name, progress=logs_words(node.logs))
@@ -209,7 +213,7 @@ def _is_starting(node: Node) -> bool:
     return node.is_broker and node.state is NodeState.STARTING
 
 
-def _without_brokers(
+def _offline_brokers_notice(
     nodes: Sequence[Node],
     brokers: Sequence[Node],
     health: Health,
@@ -220,17 +224,17 @@ def _without_brokers(
 ) -> Notice:
     """The notice for offline brokers."""
     is_cut_off = all(any(cut.touches(node.node_id) for cut in cuts) and not node.is_down for node in brokers)
-    state = _state_words(brokers, is_cut_off=is_cut_off)
+    state = _state_text(brokers, is_cut_off=is_cut_off)
     if health.leaderless and not any(node.is_broker and node.state is NodeState.IN_SERVICE for node in nodes):
         return Notice(state, tr("No brokers are online. Reads and writes are unavailable."), actions, Tone.ERROR)
     stale = [node for node in brokers if node.node_id in costs.stale_leads]
     if stale:
-        return Notice(state, _stale_words(stale, health), actions)
+        return Notice(state, _stale_leaders_text(stale, health), actions)
     known = [outages[node.node_id] for node in brokers if node.node_id in outages]
-    return Notice(state, _worst(health, costs, include_under_replicated=False) or _recovery_words(known), actions)
+    return Notice(state, _worst_impact_text(health, costs, include_under_replicated=False) or _recovery_text(known), actions)
 
 
-def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = True) -> str:
+def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated: bool = True) -> str:
     """Describe the worst current effect on clients. Returns an empty string if reads and writes still work.
 
     :param include_under_replicated: if there is no worse problem, mention under-replicated partitions even though clients do not notice
@@ -296,7 +300,7 @@ def _worst(health: Health, costs: Costs, *, include_under_replicated: bool = Tru
     return ""
 
 
-def _nothing_worse(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf) -> str:
+def _harmless_cut_words(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf) -> str:
     """Describe cut links that do not affect any client."""
     if any(cut.touches(member.node_id) for cut in cuts for member in quorum.voters):
         return tr("{node} leads the quorum in epoch {epoch}. Every partition has a leader, and all replicas are in sync.").format(
@@ -305,7 +309,7 @@ def _nothing_worse(cuts: Sequence[TroubledLink], quorum: Quorum, name_of: NameOf
     return tr("Every partition has a leader, and all replicas are in sync.")
 
 
-def _recovery_words(outages: Sequence[Outage]) -> str:
+def _recovery_text(outages: Sequence[Outage]) -> str:
     """Describe how long clients took to resume reading and writing after brokers went offline."""
     ended = [outage for outage in outages if outage.led_after_ms >= 0]
     if not ended:
@@ -328,7 +332,7 @@ def _recovery_words(outages: Sequence[Outage]) -> str:
     ).format(span=span, first=first, last_client=worst.last_client or tr("unnamed"), last=last)
 
 
-def _stale_words(stale: Sequence[Node], health: Health) -> str:
+def _stale_leaders_text(stale: Sequence[Node], health: Health) -> str:
     """Describe isolated brokers that still act as leaders."""
     names = _names(stale)
     if not health.leaderless:
@@ -350,7 +354,7 @@ def _stale_words(stale: Sequence[Node], health: Health) -> str:
     return f"{leaderless} {still}"
 
 
-def _what_still_works(health: Health, costs: Costs) -> str:
+def _available_operations_text(health: Health, costs: Costs) -> str:
     """Describe the operations that still work without an active controller."""
     if health.leaderless:
         others = tr("acks=all writes to other partitions are blocked") if health.waiting else tr("other partitions are not affected")
@@ -366,7 +370,7 @@ def _what_still_works(health: Health, costs: Costs) -> str:
             "acks=all writes are blocked on {n} partitions: unresponsive replicas stay in the ISR until there is an active controller.",
             health.waiting,
         )
-    return _worst(health, costs, include_under_replicated=False) or tr(
+    return _worst_impact_text(health, costs, include_under_replicated=False) or tr(
         "Reads and writes continue, but leader election and topic creation are unavailable."
     )
 
@@ -382,7 +386,7 @@ def _names(nodes: Sequence[Node]) -> str:
     return tr("Controllers {ids}").format(ids=ids) if all(node.is_controller for node in nodes) else tr("Nodes {ids}").format(ids=ids)
 
 
-def _state_words(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
+def _state_text(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
     count, names = len(nodes), _names(nodes)
     if all(node.state is NodeState.PAUSED for node in nodes):
         if is_cut_off:
@@ -397,7 +401,7 @@ def _state_words(nodes: Sequence[Node], *, is_cut_off: bool = False) -> str:
     return trn("{nodes} is offline.", "{nodes} are offline.", count, nodes=names)
 
 
-def _cut_words(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
+def _cut_links_text(cuts: Sequence[TroubledLink], name_of: NameOf) -> str:
     """Describe the cut links, for example a broker's isolation from the controllers."""
     common = set.intersection(*({cut.a, cut.b} for cut in cuts)) - {CLIENTS}
     if not common:
@@ -427,11 +431,11 @@ def _actions(out: Sequence[Node], cuts: Sequence[TroubledLink], office: Link) ->
         elif node.is_down:
             actions.append(NoticeAction(tr("Restart {node}").format(node=node.name), "restart", node.link))
     actions.append(NoticeAction(tr("Show the failover"), "show", Link.failover()))
-    actions.append(NoticeAction(tr("Why?"), "why", out[0].link if out else _culprit(cuts) if cuts else office))
+    actions.append(NoticeAction(tr("Why?"), "why", out[0].link if out else _likely_source(cuts) if cuts else office))
     return tuple(actions)
 
 
-def _culprit(cuts: Sequence[TroubledLink]) -> Link:
+def _likely_source(cuts: Sequence[TroubledLink]) -> Link:
     """Return the likely source of a network problem. If several cut links share a node, return that node. Otherwise, return the first cut
     link.
     """

@@ -56,7 +56,7 @@ def write_outlook(
     if not stale_leaders:
         return outlook
     if partition.is_leaderless:
-        outlook = WriteOutlook(_answers_of_stale_leader(partition, min_insync_replicas, faults, stale_leaders[0]), outlook.note)
+        outlook = WriteOutlook(_stale_leader_outcomes(partition, min_insync_replicas, faults, stale_leaders[0]), outlook.note)
     count, ids = len(stale_leaders), and_list(stale_leaders)
     if partition.leader >= 0:
         still = trn(
@@ -146,7 +146,7 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
     return WriteOutlook((unconfirmed, plain, all_answer), note)
 
 
-def _answers_of_stale_leader(
+def _stale_leader_outcomes(
     partition: Partition, min_insync_replicas: int, faults: Faults, leader: int
 ) -> tuple[WriteAnswer, WriteAnswer, WriteAnswer]:
     """Predict the outcomes of writes to a stale leader. The partition officially has no leader, but this broker still accepts writes based

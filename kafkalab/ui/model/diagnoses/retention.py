@@ -96,13 +96,13 @@ def _by_size(retention: RetentionFacts, newer_bytes: int, bytes_per_second: floa
         return None
     missing = limit - newer_bytes
     if missing <= 0:
-        return _due("retention.bytes", lambda: _size_words(limit))
+        return _due("retention.bytes", lambda: _size_limit_text(limit))
     # If nothing is being written, the size limit is never reached and only the age limit applies.
     due_ms = missing / bytes_per_second * 1000 if bytes_per_second > 0 else inf
-    return Fate(tr("after {size} more").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_words(limit))
+    return Fate(tr("after {size} more").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_limit_text(limit))
 
 
-def _size_words(limit: int) -> str:
+def _size_limit_text(limit: int) -> str:
     return tr("retention.bytes={limit}: the segment is deleted when the newer segments total {size}.").format(
         limit=limit, size=format_bytes(limit)
     )
@@ -115,11 +115,11 @@ def _by_age(retention: RetentionFacts, newest_ms: int, now_ms: float) -> Fate | 
     # Add 1 ms, because the segment must be strictly older than the limit.
     left_ms = newest_ms + limit + 1 - now_ms
     if left_ms <= 0:
-        return _due("retention.ms", lambda: _age_words(limit, newest_ms))
-    return Fate(tr("in {span}").format(span=plain_span(left_ms)), "retention.ms", left_ms, lambda: _age_words(limit, newest_ms))
+        return _due("retention.ms", lambda: _age_limit_text(limit, newest_ms))
+    return Fate(tr("in {span}").format(span=plain_span(left_ms)), "retention.ms", left_ms, lambda: _age_limit_text(limit, newest_ms))
 
 
-def _age_words(limit: int, newest_ms: int) -> str:
+def _age_limit_text(limit: int, newest_ms: int) -> str:
     return tr("retention.ms={limit}: the segment is deleted {span} after the timestamp of its newest record ({time}).").format(
         limit=limit, span=plain_span(limit), time=format_time(newest_ms)
     )

@@ -116,7 +116,7 @@ class ClientEntry:
         for connection in self.all_connections:
             for given in connection.level.errors:
                 key = (connection.key.node_id, given.error, given.api, given.subject)
-                merged[key] = _joined(merged[key], given) if key in merged else given
+                merged[key] = _merge_errors(merged[key], given) if key in merged else given
         return by_urgency(ErrorRow(self, key[0], given) for key, given in merged.items())
 
     @cached_property
@@ -145,7 +145,7 @@ def by_urgency(rows: Iterable[ErrorRow]) -> list[ErrorRow]:
     return sorted(rows, key=lambda row: (row.given.is_routine, -row.given.first_ms))
 
 
-def _joined(error: GivenError, other: GivenError) -> GivenError:
+def _merge_errors(error: GivenError, other: GivenError) -> GivenError:
     newer = error if error.last_ms > other.last_ms else other
     return newer._replace(first_ms=min(error.first_ms, other.first_ms), times=error.times + other.times)
 

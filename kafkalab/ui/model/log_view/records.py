@@ -43,7 +43,7 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
     lane.segments, lane.diverges_at = replica.segment_list, diverges_at(partition, replica)
     lane.holes, lane.holes_from = replica.outline.holes, replica.outline.holes_from
     is_main = replica is main_replica(partition)
-    lane.omitted, lane.is_reported = _omitted_words(replica), replica.log_end_offset >= 0
+    lane.omitted, lane.is_reported = _omitted_text(replica), replica.log_end_offset >= 0
     spans = [
         *(
             [RecordSpan(lane.log.start, lane.segments[0].base_offset, RecordKind.COMMITTED, lane.omitted)]
@@ -52,9 +52,9 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
         ),
         *_replication(partition, replica, lane),
         *_transactions(cluster, replica, has_notes=is_main),
-        *_doubled(cluster, lane, has_notes=is_main),
-        *_doomed(replica, lane.diverges_at),
-        *_lost(cluster, partition, replica, is_alone=is_alone),
+        *_duplicate_spans(cluster, lane, has_notes=is_main),
+        *_truncation_spans(replica, lane.diverges_at),
+        *_lost_spans(cluster, partition, replica, is_alone=is_alone),
     ]
     start, end = lane.log.start, lane.log.stop
     clipped = (
@@ -66,7 +66,7 @@ def fill_lane(lane: LogLane, cluster: ClusterModel, partition: Partition, replic
     lane.spans += (span for span in clipped if max(span.first, start) < span.end)
 
 
-def _omitted_words(replica: Replica) -> str:
+def _omitted_text(replica: Replica) -> str:
     count = replica.segments - len(replica.segment_list)
     # Check the offsets as well as the segment count, because the broker reports the count before the segment list. With the count alone, a
     # newly rolled segment would look like an old segment that was left out of the list.
@@ -97,13 +97,13 @@ def _transactions(cluster: ClusterModel, replica: Replica, *, has_notes: bool) -
         yield RecordSpan(transaction.first_offset, transaction.end_offset, RecordKind.OPEN, note)
 
 
-def _doubled(cluster: ClusterModel, lane: LogLane, *, has_notes: bool) -> Iterator[RecordSpan]:
+def _duplicate_spans(cluster: ClusterModel, lane: LogLane, *, has_notes: bool) -> Iterator[RecordSpan]:
     for entry in cluster.ledger.duplicated(*lane.partition):
         note = trn("{n} record was written twice", "{n} records were written twice", entry.records) if has_notes else ""
         yield RecordSpan(entry.start_offset, entry.end_offset, RecordKind.DOUBLED, note)
 
 
-def _doomed(replica: Replica, first: int) -> Iterator[RecordSpan]:
+def _truncation_spans(replica: Replica, first: int) -> Iterator[RecordSpan]:
     if first >= 0:
         note = trn(
             "log diverged: {n} record will be truncated", "log diverged: {n} records will be truncated", replica.log_end_offset - first
@@ -115,7 +115,7 @@ def _doomed(replica: Replica, first: int) -> Iterator[RecordSpan]:
         yield RecordSpan(cut.first_offset, cut.end_offset, RecordKind.DOOMED, note, is_gone=True)
 
 
-def _lost(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[RecordSpan]:
+def _lost_spans(cluster: ClusterModel, partition: Partition, replica: Replica, *, is_alone: bool) -> Iterator[RecordSpan]:
     """Yield the offset ranges of lost records. A log reuses offsets after a truncation, so offsets alone do not show whether a replica
     still has those records. The leader epochs are compared instead.
     """

@@ -138,7 +138,7 @@ def _partition_lane(cluster: ClusterModel, partition: Partition) -> LogLane:
     lane.marks += _offset_marks(partition, partition.high_watermark)
     for follower in partition.replicas.values():
         if follower.role in (ReplicaRole.BEHIND, ReplicaRole.OFFLINE) and follower.log_end_offset >= 0:
-            lane.marks.append(OffsetMark(follower.log_end_offset, _replica_words(follower), Tone.WARN, is_urgent=True))
+            lane.marks.append(OffsetMark(follower.log_end_offset, _replica_text(follower), Tone.WARN, is_urgent=True))
     return lane
 
 
@@ -272,7 +272,7 @@ def _ids(node_ids: Sequence[int]) -> str:
     return ", ".join(map(str, sorted(node_ids))) or tr("none")
 
 
-def _replica_words(replica: Replica) -> str:
+def _replica_text(replica: Replica) -> str:
     role, offset = REPLICA_SIGNS[replica.role].word, format_offset(replica.log_end_offset)
     return tr("broker {id} {role} at {offset}").format(id=replica.node_id, role=role, offset=offset)
 
@@ -282,4 +282,4 @@ def describe_partition(partition: Partition) -> str:
     leader = partition.serving_leader
     led = tr("leader {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch) if leader >= 0 else tr("no leader")
     head = ", ".join([led, tr("in sync {brokers}").format(brokers=_ids(partition.isr)), *_anomalies(partition)])
-    return "\n".join([f"{partition.topic_partition}: {head}", *map(_replica_words, partition.replicas.values())])
+    return "\n".join([f"{partition.topic_partition}: {head}", *map(_replica_text, partition.replicas.values())])

@@ -62,7 +62,7 @@ class Viewport:
         if needed > self._tail_span or needed * NARROWS_AT < self._tail_span:
             self._tail_span = round_up(needed) if needed > cells else 0
         self._cells = cells
-        self._settle()
+        self._clamp_view()
 
     def forget_tail(self) -> None:
         """Reset the zoom level that is used while following the log end, so that the next update recomputes it."""
@@ -75,7 +75,7 @@ class Viewport:
     def follow(self, fit: Fit) -> None:
         """Keep the end of each log visible."""
         self.fit, self.follows = fit, True
-        self._settle()
+        self._clamp_view()
 
     def hold(self) -> None:
         """Stop following the log end, and stay at the current offsets."""
@@ -90,7 +90,7 @@ class Viewport:
 
     def move(self, offsets: int) -> None:
         """Scroll toward the end of the logs, or toward the start if ``offsets`` is negative."""
-        self._go(self.span, {partition: first + offsets for partition, first in self._firsts.items()})
+        self._set_view(self.span, {partition: first + offsets for partition, first in self._firsts.items()})
 
     def zoom(self, factor: Fraction, at: Fraction | None = None) -> None:
         """Zoom so that ``factor`` times as many offsets are visible. ``at`` is the point that stays fixed, as a fraction of the view's
@@ -106,7 +106,7 @@ class Viewport:
             return
         at = Fraction(1, 2) if at is None else at
         shift = floor(at * self.span) - floor(at * span)
-        self._go(span, {partition: first + shift for partition, first in self._firsts.items()})
+        self._set_view(span, {partition: first + shift for partition, first in self._firsts.items()})
 
     def show(self, partition: TopicPartition, offsets: range, span_min: int) -> None:
         """Center the view on a range of a partition's offsets, and stop following the log end. Does nothing if the partition is no longer
@@ -117,7 +117,7 @@ class Viewport:
         count = offsets.stop - offsets.start
         span = max(span_min, min(count * 2, self._whole_span))
         shift = offsets.start - (span - count) // 2 - self._firsts[partition]
-        self._go(span, {tp: first + shift for tp, first in self._firsts.items()})
+        self._set_view(span, {tp: first + shift for tp, first in self._firsts.items()})
         self.hold()
 
     def reveal(self, partition: TopicPartition, offset: int) -> None:
@@ -130,21 +130,21 @@ class Viewport:
         self.move(min(0, offset - first) + max(0, offset + 1 - first - self.span))
         self.hold()
 
-    def _go(self, span: int, firsts: dict[TopicPartition, int]) -> None:
+    def _set_view(self, span: int, firsts: dict[TopicPartition, int]) -> None:
         self.span, self._firsts, self.fit = span, firsts, Fit.USER
-        self.follows = all(firsts[partition] >= self._last_first(log) or self._fits(log) for partition, log in self._logs.items())
-        self._settle()
+        self.follows = all(firsts[partition] >= self._max_first_offset(log) or self._fits(log) for partition, log in self._logs.items())
+        self._clamp_view()
 
     def _fits(self, log: range) -> bool:
-        return self._last_first(log) == log.start
+        return self._max_first_offset(log) == log.start
 
-    def _last_first(self, log: range) -> int:
+    def _max_first_offset(self, log: range) -> int:
         return max(log.start, log.stop + self.span // HEADROOM - self.span)
 
-    def _settle(self) -> None:
+    def _clamp_view(self) -> None:
         if self.fit is not Fit.USER:
             self.span = self._whole_span if self.fit is Fit.WHOLE else max(self._cells, min(self._tail_span, self._tail_span_max))
         before, self._firsts = {} if self.follows else self._firsts, {}
         for partition, log in self._logs.items():
-            last = self._last_first(log)
+            last = self._max_first_offset(log)
             self._firsts[partition] = min(max(before.get(partition, last), log.start), last)

@@ -130,7 +130,7 @@ class ModelHistory:
         self.end_ms = now_ms if self._is_file else self.recording.end_ms
         self._replay_s += thread_time() - began_s
         if events:
-            self._note_late(events, before_ms)
+            self._record_late_events(events, before_ms)
         gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
         replay_s = self._replay_s / BACKGROUND_FACTOR if self.is_in_background else self._replay_s
         if replay_s >= BURST_S or gap_ms >= (CHECKPOINT_GAP_MIN_MS if replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
@@ -174,9 +174,9 @@ class ModelHistory:
         del self.edits[: bisect_left(self.edits, self.start_ms, key=itemgetter(0))]
         size_bytes = sum(checkpoint.size_bytes for checkpoint in checkpoints)
         while len(checkpoints) > 2 and size_bytes > self._bounds[1] * 1e6 * CHECKPOINTS_SHARE:
-            size_bytes -= checkpoints.pop(min(range(1, len(checkpoints) - 1), key=self._worth_of)).size_bytes
+            size_bytes -= checkpoints.pop(min(range(1, len(checkpoints) - 1), key=self._usefulness_of)).size_bytes
 
-    def _worth_of(self, place: int) -> float:
+    def _usefulness_of(self, place: int) -> float:
         """Score how useful a checkpoint is. The score is the time between the previous and next checkpoints, relative to this checkpoint's
         age. Old, closely spaced checkpoints therefore score lowest.
         """
@@ -185,7 +185,7 @@ class ModelHistory:
 
     # --- events ----------------------------------------------------------------------------------
 
-    def _note_late(self, events: Sequence[Event], before_ms: float) -> None:
+    def _record_late_events(self, events: Sequence[Event], before_ms: float) -> None:
         late = self._late
         late.update((event.at_ms, moment_ms) for moment_ms, event in moments_of(events, before_ms, self.end_ms) if moment_ms != event.at_ms)
         if len(late) > LATE_KEPT_MAX:
@@ -229,7 +229,7 @@ class Replay:
         model.now_ms = self._frame_ms
         for events, levels, dropped, at_ms in history.recording.frames(self._frame_ms) if until_ms > self._frame_ms else ():
             if not self._applied:
-                self._repeat_edits()
+                self._replay_edits()
             if at_ms > until_ms or self._applied:
                 due = [event for moment_ms, event in moments_of(events, self._frame_ms, at_ms) if moment_ms <= until_ms]
                 events, self._applied = due[self._applied :], len(due)
@@ -244,7 +244,7 @@ class Replay:
         model.now_ms = self.at_ms = until_ms
         return change
 
-    def _repeat_edits(self) -> None:
+    def _replay_edits(self) -> None:
         edits = self._history.edits
         for at_ms, edit in islice(edits, bisect_left(edits, self._frame_ms, key=itemgetter(0)), None):
             if at_ms > self._frame_ms:

@@ -92,7 +92,7 @@ class Applications:
             _set_instances(application, hosts | {connection.level.instance for connection in own}, now_ms)
             update_rates(application, own, topics, now_ms)
             update_lags(application, groups, self._names_by_member_id)
-            if self._outlines.get(name) != (outline := _outline(application)):
+            if self._outlines.get(name) != (outline := _change_key(application)):
                 self._outlines[name] = outline
                 change.parts.add(Part.APPLICATIONS)
         self._drop_oldest()
@@ -194,7 +194,7 @@ def _set_instances(application: Application, connected: set[str], now_ms: float)
         application.seen_ms = now_ms
 
 
-def _outline(application: Application) -> tuple[object, ...]:
+def _change_key(application: Application) -> tuple[object, ...]:
     """Return the application fields that are compared to detect a ``Part.APPLICATIONS`` change."""
     return (
         application.library,

@@ -47,10 +47,10 @@ def quota_facts(levels: Iterable[ConnectionLevel]) -> list[tuple[str, str]]:
     """Return a (name, description) pair for each quota. The description includes the quota's limit and the entity that the quota is
     configured for.
     """
-    return sorted({quota.name: _limit_words(quota) for level in levels for quota in level.quotas}.items())
+    return sorted({quota.name: _limit_text(quota) for level in levels for quota in level.quotas}.items())
 
 
-def _limit_words(quota: AppliedQuota) -> str:
+def _limit_text(quota: AppliedQuota) -> str:
     unit = " %" if quota.name.endswith("percentage") else "/s"
     limit = format_byte_rate(quota.limit) if quota.name.endswith("byte_rate") else f"{quota.limit:g}{unit}"
     entity = ", ".join(f"{kind}={'<default>' if name is None else name}" for kind, name in reversed(quota.entity))

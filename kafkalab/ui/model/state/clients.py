@@ -100,7 +100,7 @@ class Clients:
         connection = self.connections.get(key)
         if connection is None:
             connection = self.connections[key] = Connection(key, level, opened_at_ms=now_ms)
-            self._arrive(connection, change)
+            self._add_connection(connection, change)
         else:
             old, connection.level = connection.level, level
             if connection.peer_id < 0 and not is_user_connection(level):
@@ -108,7 +108,7 @@ class Clients:
                 # requests on the connection.
                 self._leave(connection, change, lost_at_ms=-1.0)
                 self._forget(key, old.client_id)
-                self._arrive(connection, change)
+                self._add_connection(connection, change)
             elif connection.peer_id < 0 and _identity(old) != _identity(level):
                 self._forget(key, old.client_id)
                 self._of_id.setdefault(level.client_id, {})[key] = connection
@@ -140,7 +140,7 @@ class Clients:
             self._forget(key, connection.level.client_id)
             change.parts.add(Part.CONNECTIONS)
 
-    def _arrive(self, connection: Connection, change: ChangeSet) -> None:
+    def _add_connection(self, connection: Connection, change: ChangeSet) -> None:
         connection.peer_id = peer_of(connection.level)
         if connection.peer_id < 0:
             if is_user_connection(connection.level):
@@ -177,12 +177,12 @@ class Clients:
     def settle(self, groups: Mapping[str, Group], now_ms: float, change: ChangeSet) -> None:
         """Assign every connection to a client, based on what is currently known about the connections and the group members."""
         if self._unsettled:
-            self._settle_all(groups, now_ms, change)
+            self._assign_pending(groups, now_ms, change)
         if change.touches(Part.GROUPS, Part.CLIENTS):
             for group in groups.values():
                 self._describe_group(group, change)
 
-    def _settle_all(self, groups: Mapping[str, Group], now_ms: float, change: ChangeSet) -> None:
+    def _assign_pending(self, groups: Mapping[str, Group], now_ms: float, change: ChangeSet) -> None:
         client_ids, self._unsettled = self._unsettled, set()
         members: dict[str, list[Member]] = {}
         for group in groups.values():
@@ -197,10 +197,10 @@ class Clients:
             client_ids.update(client_id for client_id in self._of_id if workers_group(client_id, joined))
         for client_id in client_ids:
             connections = self._of_id.get(client_id)
-            if connections and not self._settle_connect(client_id, list(connections.values()), of_workers, change):
-                self._settle(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
+            if connections and not self._assign_connect_connections(client_id, list(connections.values()), of_workers, change):
+                self._assign_connections(client_id, list(connections.values()), members.get(client_id, ()), now_ms, change)
 
-    def _settle_connect(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
+    def _assign_connect_connections(self, client_id: str, connections: list[Connection], of_workers: list[str], change: ChangeSet) -> bool:
         """Assign Kafka Connect connections to client cards on the cluster map. A worker's internal clients belong to the worker group's
         card. All tasks of a source connector share one card. Returns False if the client is neither of these.
         """
@@ -220,7 +220,9 @@ class Clients:
             client.subtitle = tr("writes to {topics}").format(topics=join_names(topics, TOPICS_NAMED_MAX)) if topics else ""
         return True
 
-    def _settle(self, client_id: str, connections: list[Connection], members: Sequence[Member], now_ms: float, change: ChangeSet) -> None:
+    def _assign_connections(
+        self, client_id: str, connections: list[Connection], members: Sequence[Member], now_ms: float, change: ChangeSet
+    ) -> None:
         by_instance: dict[tuple[str, str], list[Connection]] = {}
         for connection in connections:
             by_instance.setdefault((connection.level.application, connection.level.instance), []).append(connection)
@@ -228,10 +230,10 @@ class Clients:
         silent: list[Connection] = []
         for (_, instance), own in by_instance.items():
             candidates = [member for member in members if _may_be_same_process(member.level.instance, instance)]
-            found, unassigned = self._tell_apart(client_id, own, candidates, now_ms)
+            found, unassigned = self._split_into_clients(client_id, own, candidates, now_ms)
             programs += found
             silent += unassigned
-        cards = self._cards_for(client_id, programs)
+        cards = self._client_keys_for(client_id, programs)
         for program, key in zip(programs, cards, strict=True):
             for connection in program.connections:
                 self._move(connection, key, change)
@@ -241,7 +243,7 @@ class Clients:
         for program, key, title in zip(programs, cards, _titles(client_id, programs), strict=True):
             self._describe(self.clients[key], program, title, change)
 
-    def _tell_apart(
+    def _split_into_clients(
         self, client_id: str, connections: list[Connection], members: Sequence[Member], now_ms: float
     ) -> tuple[list[Program], list[Connection]]:
         """Split the connections of one application instance into clients. Returns the clients, and any connections that could belong to
@@ -262,7 +264,7 @@ class Clients:
             return programs, []
         return programs, silent
 
-    def _cards_for(self, client_id: str, programs: list[Program]) -> list[str]:
+    def _client_keys_for(self, client_id: str, programs: list[Program]) -> list[str]:
         """Choose the key that identifies each client on the cluster map. A client reuses the key that its connections already have, if
         possible, and otherwise gets the next free key.
         """
@@ -354,7 +356,7 @@ class Clients:
             client.kind, client.count, client.most = program.kind, program.count, program.most
             several = tr("{name} ({count} producers)") if program.kind == "producer" else tr("{name} ({count} consumers)")
             client.title = several.format(name=title, count=count_words(program.count, program.most)) if program.most > 1 else title
-            client.subtitle = _words(client, program)
+            client.subtitle = _subtitle(client, program)
         if before != (client.kind, client.title):
             change.parts.add(Part.CLIENTS)
         change.clients.add(client.key)
@@ -379,7 +381,7 @@ class Clients:
         """Update the subtitles of group cards."""
         for group in groups:
             client = self.clients.get(f"g:{group.group_id}")
-            if client is not None and client.subtitle != (words := _group_card_words(client, group)):
+            if client is not None and client.subtitle != (words := _group_subtitle(client, group)):
                 client.subtitle = words
                 change.clients.add(client.key)
 
@@ -466,7 +468,7 @@ class Clients:
                 del self.clients[key]
 
 
-def _group_card_words(client: Client, group: Group) -> str:
+def _group_subtitle(client: Client, group: Group) -> str:
     if is_worker_group(group):
         return f"Kafka Connect · {group.sign.word}"
     if not client.connector or not group.partitions:
@@ -555,7 +557,7 @@ def software_words(software: str) -> str:
     return software.partition("-rdkafka-")[0]
 
 
-def _words(client: Client, program: Program) -> str:
+def _subtitle(client: Client, program: Program) -> str:
     """Return the subtitle for a client's card. The subtitle names the client library and describes how the client produces or consumes."""
     parts = [software_words(client.software) or tr("unknown software")]
     if program.kind == "producer":

@@ -98,7 +98,7 @@ class EnsembleTracker:
             change.parts.add(Part.ZNODES)
             if before is None or clients is None or before.connected != clients.connected:
                 change.parts.add(Part.QUORUM)
-        self._znodes(levels, change)
+        self._update_znodes(levels, change)
         self.refresh(now_ms, change)
         for sessions_key, level in levels.of(zk.ZkSessionsKey):
             # Keep the sessions when the leader's report is removed, because they remain valid after a leader change. Ignore stale reports
@@ -121,7 +121,7 @@ class EnsembleTracker:
             node.is_zookeeper = True
             self._nodes.refresh(node, now_ms, change)
 
-    def _znodes(self, levels: LevelChanges, change: ChangeSet) -> None:
+    def _update_znodes(self, levels: LevelChanges, change: ChangeSet) -> None:
         znodes = self._ensemble.znodes
         for key, level in levels.of(zk.ZnodeKey):
             if level is None:

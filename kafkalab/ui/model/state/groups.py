@@ -108,7 +108,7 @@ class Groups:
                 # would remove it again.
                 return -1.0
             group = self.groups[event.group_id] = Group(event.group_id)
-        _enter(group, event.new_state, event.at_ms)
+        _transition_to(group, event.new_state, event.at_ms)
         group.since_ms, group.cause, group.generation = event.at_ms, event.cause, event.generation
         took_ms = -1.0
         if not group.is_rebalancing:
@@ -136,7 +136,7 @@ class Groups:
             group = self.groups[group_id] = Group(group_id, since_ms=now_ms)
         if group.state != level.state:
             # A new coordinator has taken over. It reports the loaded group state without emitting a state change event.
-            _enter(group, level.state, now_ms)
+            _transition_to(group, level.state, now_ms)
             group.since_ms, group.cause = now_ms, ""
         group.is_orphaned = False
         group.generation, group.coordinator_id, group.coordinator_epoch = level.generation, level.coordinator_id, level.coordinator_epoch
@@ -213,8 +213,8 @@ class Groups:
         for group in self.groups.values():
             lag, lag_ms, committed_count, group.is_lag_ms_lower_bound = 0, 0.0, 0, False
             for tp, place in group.partitions.items():
-                watermarks = self._watch(tp, topics, now_ms)
-                done = self._follow_flight(group, place, topics) if group.is_share_type else 0
+                watermarks = self._update_watermarks(tp, topics, now_ms)
+                done = self._update_share_start_offset(group, place, topics) if group.is_share_type else 0
                 committed_count += place.committed >= 0
                 if watermarks is None:
                     place.sampled = place.committed, -1
@@ -223,7 +223,7 @@ class Groups:
                 if is_before_samples or group.is_share_type or place.sampled != (place.committed, watermarks.last):
                     written_ms = self.record_times.get((group.group_id, tp), (-1, -1))[1] if is_before_samples else -1
                     group.is_lag_ms_lower_bound |= is_before_samples and written_ms < 0
-                    _note_lag(place, watermarks, written_ms, now_ms, done)
+                    _record_lag(place, watermarks, written_ms, now_ms, done)
                 if place.lag:
                     place.lag_ms = max(now_ms - place.behind_since_ms, 0.0)
                     lag, lag_ms = lag + place.lag, max(lag_ms, place.lag_ms)
@@ -239,7 +239,7 @@ class Groups:
                     change.groups.add(group.group_id)
             group.lag, group.lag_ms = lag, lag_ms
 
-    def _follow_flight(self, group: Group, place: GroupPartition, topics: Mapping[str, Topic]) -> int:
+    def _update_share_start_offset(self, group: Group, place: GroupPartition, topics: Mapping[str, Topic]) -> int:
         """Update a share group's start offset from the partition leader, whose value is more recent than the coordinator's. Returns the
         number of later offsets that are already acknowledged or archived.
         """
@@ -249,7 +249,7 @@ class Groups:
         place.committed = flight.start_offset
         return flight.count("acknowledged", "archived")
 
-    def _watch(self, tp: TopicPartition, topics: Mapping[str, Topic], now_ms: float) -> _Watermarks | None:
+    def _update_watermarks(self, tp: TopicPartition, topics: Mapping[str, Topic], now_ms: float) -> _Watermarks | None:
         topic = topics.get(tp.topic)
         partition = topic.partitions.get(tp.partition) if topic is not None else None
         watermarks = self._watermarks.get(tp)
@@ -262,14 +262,14 @@ class Groups:
         return watermarks
 
 
-def _enter(group: Group, state: str, at_ms: float) -> None:
+def _transition_to(group: Group, state: str, at_ms: float) -> None:
     """Move a group to a new state, and record the start of a rebalance unless one is already in progress."""
     was_rebalancing, group.state = group.is_rebalancing, state
     if group.is_rebalancing and not was_rebalancing:
         group.rebalance_began_ms = at_ms
 
 
-def _note_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: float, now_ms: float, done: int) -> None:
+def _record_lag(place: GroupPartition, watermarks: _Watermarks, written_ms: float, now_ms: float, done: int) -> None:
     """Record the lag of one partition.
 
     :param written_ms: the timestamp of the record at the committed offset, or -1 if unknown.

@@ -143,7 +143,7 @@ class LedgerBook:
             self._troubled.pop(key.topic, None)
             if level is not None:
                 self._counts[key.topic] = level
-                if _has_trouble(level):
+                if _has_anomalies(level):
                     self._troubled[key.topic] = level
             change.parts.add(Part.LEDGER)
         for entries_key, entries_level in kinds.of(LedgerEntriesKey):
@@ -156,7 +156,7 @@ class LedgerBook:
             change.touch_replica(tp)
 
 
-def _has_trouble(level: LedgerLevel) -> bool:
+def _has_anomalies(level: LedgerLevel) -> bool:
     return any(getattr(producer, kind) for producer in level.producers for kind in PRODUCER_KINDS) or any(
         getattr(group, kind) for group in level.groups for kind in GROUP_KINDS
     )

@@ -51,7 +51,7 @@ class Nodes:
         self._sighted: dict[int, NodeState] = {}  # the nodes of an attached cluster, as a client sees them
         self._removed: set[int] = set()  # removed nodes, which delayed telemetry may still mention
         self.event_handlers: Final[EventHandlers] = {
-            NodeSighted: self._node_sighted,
+            NodeSighted: self._node_observed,
             NodeRemoved: self._node_removed,
             StarvationBegan: self._starvation_changed,
             StarvationEnded: self._starvation_changed,
@@ -196,7 +196,7 @@ class Nodes:
 
     # --- membership --------------------------------------------------------------------------------
 
-    def _node_sighted(self, event: NodeSighted, change: ChangeSet) -> None:
+    def _node_observed(self, event: NodeSighted, change: ChangeSet) -> None:
         node = self.get_or_add(event.node_id, event.at_ms, change)
         node.is_broker, node.is_controller, node.address, node.rack = event.is_broker, event.is_controller, event.address, event.rack
         node.cause, node.fenced = event.cause, event.presence == "fenced"
@@ -257,7 +257,7 @@ class Nodes:
         """Apply updates to registrations, log loading progress, clocks and counters."""
         for key, broker in levels.of(lv.BrokerKey):
             if broker is not None:
-                self._registration(key.broker_id, broker, now_ms, change)
+                self._update_registration(key.broker_id, broker, now_ms, change)
         for logs_key, logs in levels.of(lv.LogsKey):
             self._logs(logs_key.node_id, logs, now_ms, change)
         for clock_key, clock in levels.of(lv.ClockKey):
@@ -266,9 +266,9 @@ class Nodes:
             change.parts.add(Part.FAULTS)
         for node_key, counters in levels.of(lv.NodeKey):
             if counters is not None:
-                self._counters(self.get_or_add(node_key.node_id, now_ms, change), counters, now_ms)
+                self._update_counters(self.get_or_add(node_key.node_id, now_ms, change), counters, now_ms)
 
-    def _registration(self, broker_id: int, level: lv.BrokerLevel, now_ms: float, change: ChangeSet) -> None:
+    def _update_registration(self, broker_id: int, level: lv.BrokerLevel, now_ms: float, change: ChangeSet) -> None:
         node = self.get_or_add(broker_id, now_ms, change)
         if not node.is_broker or (level.address and level.address != node.address):
             node.is_broker, node.address = True, level.address or node.address
@@ -296,7 +296,7 @@ class Nodes:
         if level is not None:
             self._mark_running(node_id, now_ms, change)
 
-    def _counters(self, node: Node, level: lv.NodeLevel, now_ms: float) -> None:
+    def _update_counters(self, node: Node, level: lv.NodeLevel, now_ms: float) -> None:
         node.produced.update(level.produced_bytes)
         node.fetched.update(level.fetched_bytes)
         node.client_in.update(level.client_bytes_in)

@@ -104,14 +104,14 @@ class Partitions:
             change.parts.add(Part.TOPICS)
             change.topics.add(key.topic)
             if topic is None:
-                self._forget_topic(key.topic, change)
+                self._remove_topic(key.topic, change)
             else:
                 present.append((key.topic, topic))
         for name, topic in sorted(present, key=lambda entry: entry[1].order):
             self._update_topic(name, topic, change)
         for partition_key, partition in levels.of(lv.PartitionKey):
             if partition is None:
-                self._forget_partition(partition_key.topic, partition_key.partition, change)
+                self._remove_partition(partition_key.topic, partition_key.partition, change)
             else:
                 self._update_partition(partition_key, partition, now_ms, change)
         self._nodes.forget_removed(change)
@@ -121,7 +121,7 @@ class Partitions:
         if topic is not None and topic.topic_id and topic.topic_id != level.topic_id:
             # The topic was deleted and recreated between two reports.
             colour = topic.colour
-            self._forget_topic(name, change)
+            self._remove_topic(name, change)
             topic = self.topics[name] = Topic(name, colour=colour)
         if topic is None:
             topic = self.topics[name] = Topic(name)
@@ -140,22 +140,22 @@ class Partitions:
         topic.topic_id, topic.order = level.topic_id, level.order
         topic.min_insync_replicas, topic.replication_factor = level.min_insync_replicas, level.replication_factor
 
-    def _forget_topic(self, name: str, change: ChangeSet) -> None:
+    def _remove_topic(self, name: str, change: ChangeSet) -> None:
         topic = self.topics.get(name)
         if topic is not None:
             for number in list(topic.partitions):
-                self._forget_partition(name, number, change)
+                self._remove_partition(name, number, change)
             del self.topics[name]
             self._groups.forget_topic(name, change)
             self._transactions.forget_topic(name)
 
-    def _forget_partition(self, name: str, number: int, change: ChangeSet) -> None:
+    def _remove_partition(self, name: str, number: int, change: ChangeSet) -> None:
         partition = self.find(name, number)
         if partition is None:
             return
         self._count_roles(partition, -1)
         tp = partition.topic_partition
-        self._unhost(partition, partition.replica_ids)
+        self._unassign_replicas(partition, partition.replica_ids)
         del self.topics[name].partitions[number]
         self.count -= 1
         for names in (self.under_replicated, self.leaderless, self.waiting):
@@ -189,7 +189,7 @@ class Partitions:
             return
         tp = partition.topic_partition
         self._count_roles(partition, -1)
-        self._unhost(partition, (node_id for node_id in partition.replica_ids if node_id not in replica_ids))
+        self._unassign_replicas(partition, (node_id for node_id in partition.replica_ids if node_id not in replica_ids))
         # In an attached cluster, start with unknown values, because the broker may never report this replica.
         new = partial(Replica, log_start_offset=-1, size_bytes=-1, segments=-1) if self._nodes.are_polled else Replica
         partition.replicas = {
@@ -204,7 +204,7 @@ class Partitions:
             node.has_replicas = True
         self._count_roles(partition, +1)
 
-    def _unhost(self, partition: Partition, node_ids: Iterable[int]) -> None:
+    def _unassign_replicas(self, partition: Partition, node_ids: Iterable[int]) -> None:
         tp = partition.topic_partition
         for node_id in node_ids:
             if partition.replicas[node_id].is_reported:
@@ -246,7 +246,7 @@ class Partitions:
                 partition.previous_leader_epoch = partition.leader_epoch
             was_elected = leader != partition.leader or partition.leader_lost_at_ms >= 0
             if was_elected:
-                self._stop_doubting(partition)
+                self._confirm_leader(partition)
             partition.leader, partition.leader_epoch = leader, epoch
             partition.leader_lost_at_ms = -1.0
             if self._nodes.is_offline(leader):
@@ -254,7 +254,7 @@ class Partitions:
                 partition.leader_lost_at_ms = self._nodes.by_id[leader].since_ms
                 self._failover.lead(tp, -1, epoch, at_ms)
             else:
-                gap_ms = self._lead(partition, at_ms)
+                gap_ms = self._record_leader(partition, at_ms)
                 # Record the time only for a real election. A leader can also get a new epoch without an election, for example during a
                 # reassignment.
                 partition.elected_at_ms = at_ms if was_elected and not self._nodes.are_polled else -1.0
@@ -282,12 +282,12 @@ class Partitions:
         """Restore a resumed node as the leader of any partitions that did not get a new leader while it was paused."""
         for partition in self.hosted_by(node_id):
             if partition.leader == node_id and partition.leader_lost_at_ms >= 0:
-                self._regain(partition, at_ms)
+                self._restore_leader(partition, at_ms)
                 self.refresh_roles(partition, at_ms, change)
 
-    def _regain(self, partition: Partition, at_ms: float) -> None:
+    def _restore_leader(self, partition: Partition, at_ms: float) -> None:
         partition.leader_lost_at_ms = -1.0
-        self._lead(partition, at_ms)
+        self._record_leader(partition, at_ms)
 
     def _is_leader_back(self, partition: Partition) -> bool:
         """Whether a leader that was marked as unavailable is now serving requests. A leader can be marked as unavailable if its election is
@@ -298,7 +298,7 @@ class Partitions:
         replica = partition.replicas.get(partition.leader)
         return replica is not None and replica.believes_it_leads
 
-    def _lead(self, partition: Partition, at_ms: float) -> float:
+    def _record_leader(self, partition: Partition, at_ms: float) -> float:
         gap_ms = self._failover.lead(partition.topic_partition, partition.leader, partition.leader_epoch, at_ms)
         if gap_ms >= 0 and not self.topics[partition.topic].internal:
             self._outages.led_again(gap_ms)
@@ -317,11 +317,11 @@ class Partitions:
         replica = partition.leader_replica
         # Do not wait for confirmation in an attached cluster. A polling client cannot tell whether a broker considers itself the leader.
         if replica is None or replica.believes_it_leads or partition.leader_lost_at_ms >= 0 or self._nodes.are_polled:
-            self._stop_doubting(partition)
+            self._confirm_leader(partition)
         elif not partition.is_leader_unaware:
             self._unconfirmed.setdefault(partition.topic_partition, None)
 
-    def _stop_doubting(self, partition: Partition) -> None:
+    def _confirm_leader(self, partition: Partition) -> None:
         self._unconfirmed.pop(partition.topic_partition, None)
         partition.is_leader_unaware = False
 
@@ -342,7 +342,7 @@ class Partitions:
         """Recompute each replica's role from the leader, the ISR and its node's state, and update the counts."""
         self._count_roles(partition, -1)
         if self._is_leader_back(partition):
-            self._regain(partition, at_ms)
+            self._restore_leader(partition, at_ms)
         self._check_leader(partition)
         serving = partition.serving_leader
         for node_id, replica in partition.replicas.items():
@@ -365,9 +365,9 @@ class Partitions:
         partition.awaited_offset, partition.slow_commit_ms = -1, 0.0
         partition.silent = silent_members(partition, self._faults)
         tp = partition.topic_partition
-        _keep(self.under_replicated, tp, partition.is_under_replicated)
-        _keep(self.leaderless, tp, partition.is_leaderless)
-        _keep(self.waiting, tp, partition.waits)
+        _set_membership(self.under_replicated, tp, partition.is_under_replicated)
+        _set_membership(self.leaderless, tp, partition.is_leaderless)
+        _set_membership(self.waiting, tp, partition.waits)
         self.refresh_wait(partition, at_ms)
         change.touch_partition(tp)
 
@@ -414,7 +414,7 @@ class Partitions:
                 node.in_sync += sign
 
 
-def _keep(names: set[TopicPartition], tp: TopicPartition, present: bool) -> None:
+def _set_membership(names: set[TopicPartition], tp: TopicPartition, present: bool) -> None:
     if present:
         names.add(tp)
     else:

@@ -91,7 +91,7 @@ def tell_apart(connections: Iterable[Connection], members: Sequence[Member], now
             silent.append(connection)
     _claim_for_members(readers, members, {*of_groups, *(reader.reads_for for reader in readers)}, now_ms)
     alone: dict[tuple[str, ...], list[Connection]] = {}
-    for connection, group_ids in _read_for(readers, members, now_ms):
+    for connection, group_ids in _candidate_groups(readers, members, now_ms):
         if len(group_ids) == 1 and group_ids != (NO_GROUP,):
             of_groups.setdefault(group_ids[0], []).append(connection)
         else:
@@ -114,7 +114,7 @@ def _producers(writing: Sequence[Connection]) -> list[list[Connection]]:
     producer.
     """
     with_id = [connection for connection in writing if connection.producer_ids]
-    return _linked(with_id, lambda connection: connection.producer_ids) + _split(
+    return _connected_components(with_id, lambda connection: connection.producer_ids) + _split(
         [connection for connection in writing if not connection.producer_ids]
     )
 
@@ -144,7 +144,7 @@ def _claim_for_members(readers: Sequence[Connection], members: Sequence[Member],
             (reader.reads_for,) = owners
 
 
-def _read_for(readers: Sequence[Connection], members: Sequence[Member], now_ms: float) -> list[tuple[Connection, tuple[str, ...]]]:
+def _candidate_groups(readers: Sequence[Connection], members: Sequence[Member], now_ms: float) -> list[tuple[Connection, tuple[str, ...]]]:
     """Pair each fetching connection with its group, or with several candidate groups if the group is ambiguous."""
     unknown = [reader for reader in readers if reader.reads_for is None]
     assigned: dict[tuple[str, int], set[str]] = {}
@@ -219,13 +219,13 @@ def _count(connections: Sequence[Connection]) -> tuple[int, int]:
     configured client id, they are assumed to be one application until proven otherwise. No such assumption is made for a library's default
     client id.
     """
-    least = _busiest(connections)
+    least = _max_concurrent(connections)
     if any(connection.producer_ids for connection in connections) or not is_default_id(connections[0].level.client_id):
         return least, least
-    return least, max(least, sum(_busiest(part) for part in _linked(connections, _topics)))
+    return least, max(least, sum(_max_concurrent(part) for part in _connected_components(connections, _topics)))
 
 
-def _busiest(connections: Iterable[Connection]) -> int:
+def _max_concurrent(connections: Iterable[Connection]) -> int:
     """The maximum number of concurrently used connections to one node, which is a lower bound on the number of applications."""
     by_node: dict[int, list[Connection]] = {}
     for connection in connections:
@@ -249,13 +249,13 @@ def _split(connections: Sequence[Connection]) -> list[list[Connection]]:
     together = list(connections)
     if not together:
         return []
-    programs = _busiest(together)
+    programs = _max_concurrent(together)
     if programs > 1:
         for mark in (_software, _host, _topics):
-            parts = _linked(together, mark)
+            parts = _connected_components(together, mark)
             # Reject a split that produces more applications than necessary. A single application may write to different topics on different
             # brokers.
-            if len(parts) > 1 and sum(map(_busiest, parts)) == programs:
+            if len(parts) > 1 and sum(map(_max_concurrent, parts)) == programs:
                 return [piece for part in parts for piece in _split(part)]
     return [together]
 
@@ -272,7 +272,9 @@ def _topics(connection: Connection) -> Iterable[Hashable]:
     return connection.level.writes or {topic for topic, _ in connection.level.reads}
 
 
-def _linked(connections: Iterable[Connection], marks_of: Callable[[Connection], Iterable[Hashable]]) -> list[list[Connection]]:
+def _connected_components(
+    connections: Iterable[Connection], marks_of: Callable[[Connection], Iterable[Hashable]]
+) -> list[list[Connection]]:
     """Group connections that share a value returned by ``marks_of``, either directly or transitively."""
     parts: list[tuple[set[Hashable], list[Connection]]] = []
     for connection in connections:

@@ -27,7 +27,7 @@ class QuorumTracker:
         self.had_leader = False  # whether the quorum has had a leader at any time since startup
         self.event_handlers: Final[EventHandlers] = {
             ev.RaftStateChanged: self._raft_state_changed,
-            ev.VoteAnswered: self._vote_answered,
+            ev.VoteAnswered: self._on_vote_response,
         }
 
     def _raft_state_changed(self, event: ev.RaftStateChanged, change: ChangeSet) -> None:
@@ -42,7 +42,7 @@ class QuorumTracker:
                 member.candidacy_cause = event.cause
             change.parts.add(Part.QUORUM)
 
-    def _vote_answered(self, event: ev.VoteAnswered, change: ChangeSet) -> None:
+    def _on_vote_response(self, event: ev.VoteAnswered, change: ChangeSet) -> None:
         vote = Vote(event.at_ms, event.node_id, event.candidate_id, event.epoch, event.granted, event.pre_vote)
         self._quorum.votes.append(vote)
         change.parts.add(Part.QUORUM)

@@ -50,17 +50,17 @@ class FaultNarrator:
         }
 
     def _link_cut(self, event: ev.LinkCut) -> None:
-        command = self._join(("cut", event.source, event.both_ways, event.cause), event)
-        source = self._party(event.source)
+        command = self._joinable_command(("cut", event.source, event.both_ways, event.cause), event)
+        source = self._endpoint_name(event.source)
         if command is None:
-            target = self._party(event.target)
+            target = self._endpoint_name(event.target)
             link = _link(event.source, event.target)
             row = self._timeline.tell(event, "⊘", Tone.ERROR, link)
             sign = "–" if event.both_ways else "→"
             mark = self._failover.mark(
                 event.at_ms, tr("{source} {sign} {target} cut").format(source=source, sign=sign, target=target), Tone.ERROR, link
             )
-            self._keep(("cut", event.source, event.both_ways, event.cause), row, mark, event)
+            self._remember_command(("cut", event.source, event.both_ways, event.cause), row, mark, event)
             return
         command.pairs.append((event.source, event.target))
         headline = cut_off(event, [target for _, target in command.pairs], self._timeline.voice)
@@ -77,21 +77,23 @@ class FaultNarrator:
 
     def _link_healed(self, event: ev.LinkHealed) -> None:
         key = ("healed", event.cause)
-        command = self._join(key, event)
+        command = self._joinable_command(key, event)
         if command is None:
             link = _link(event.source, event.target)
-            source, target = (self._party(party) for party in pair_of(event.source, event.target))
+            source, target = (self._endpoint_name(party) for party in pair_of(event.source, event.target))
             row = self._timeline.tell(event, "✓", Tone.OK, link)
             mark = self._failover.mark(event.at_ms, tr("{source} – {target} healed").format(source=source, target=target), Tone.OK, link)
-            self._keep(key, row, mark, event)
+            self._remember_command(key, row, mark, event)
             return
         command.pairs.append((event.source, event.target))
         common = set.intersection(*(set(pair) for pair in command.pairs)) - {CLIENTS}
         if common:
             party = common.pop()
             others = [first if other == party else other for first, other in command.pairs]
-            headline = tr("{node} is connected to {others} again").format(node=self._party(party), others=party_list(others, self._name_of))
-            command.row.link, label = Link.node(party), tr("{node} healed").format(node=self._party(party))
+            headline = tr("{node} is connected to {others} again").format(
+                node=self._endpoint_name(party), others=party_list(others, self._name_of)
+            )
+            command.row.link, label = Link.node(party), tr("{node} healed").format(node=self._endpoint_name(party))
         else:
             headline = label = tr("{count} links healed").format(count=len(command.pairs))
             command.row.link = Link.cluster()
@@ -115,14 +117,14 @@ class FaultNarrator:
         sign, tone = ("✓", Tone.OK) if event.outcome == "released" else ("▲", Tone.WARN)
         self._timeline.tell(event, sign, tone, Link.node(event.node_id))
 
-    def _party(self, party: int) -> str:
+    def _endpoint_name(self, party: int) -> str:
         return party_name(party, self._name_of)
 
-    def _join(self, key: tuple[object, ...], event: ev.Event) -> _Command | None:
+    def _joinable_command(self, key: tuple[object, ...], event: ev.Event) -> _Command | None:
         command = self._last
         return command if command is not None and command.key == key and 0 <= event.at_ms - command.row.at_ms <= ONE_COMMAND_MS else None
 
-    def _keep(self, key: tuple[object, ...], row: TimelineRow, mark: Mark, event: ev.LinkCut | ev.LinkHealed) -> None:
+    def _remember_command(self, key: tuple[object, ...], row: TimelineRow, mark: Mark, event: ev.LinkCut | ev.LinkHealed) -> None:
         self._last = _Command(key, row, mark, [(event.source, event.target)])
 
 

@@ -32,7 +32,7 @@ class GroupNarrator:
             ev.CoordinatorLoaded: self._coordinator_loaded,
             ev.OffsetsReset: self._offsets_reset,
             ev.CoordinatorStalled: self._coordinator_stalled,
-            ev.ConsumerProtocolRefused: self._protocol_refused,
+            ev.ConsumerProtocolRefused: self._protocol_rejected,
         }
 
     def group_state_changed(self, event: ev.GroupStateChanged, took_ms: float) -> None:
@@ -101,7 +101,7 @@ class GroupNarrator:
         headline = tr("{name} is the coordinator for {count} partitions of __consumer_offsets").format(name=name, count=len(joined.names))
         self._timeline.rewrite(joined.row, headline, trn("{n} group", "{n} groups", joined.total))
 
-    def _protocol_refused(self, event: ev.ConsumerProtocolRefused) -> None:
+    def _protocol_rejected(self, event: ev.ConsumerProtocolRefused) -> None:
         key: tuple[object, ...] = ("protocol refused", event.client_id, event.group_id)
         if self._timeline.joinable(key, event) is None:
             self._timeline.keep_joinable(key, self._timeline.tell(event, "✕", Tone.ERROR, Link.node(event.node_id)), "")

@@ -46,7 +46,7 @@ class NodeNarrator:
             ev.BrokerFenced: self._broker_fenced,
             ev.BrokerUnfenced: self._broker_unfenced,
             ev.RaftStateChanged: self._raft_state_changed,
-            ev.VoteAnswered: self._vote_answered,
+            ev.VoteAnswered: self._on_vote_response,
             ev.BadInput: self._bad_input,
             ev.RequestFailed: self._request_failed,
             StarvationBegan: self._starvation_began,
@@ -101,7 +101,7 @@ class NodeNarrator:
             return
         self._timeline.tell(event, "◌", Tone.MUTED, Link.node(event.node_id))
 
-    def _vote_answered(self, event: ev.VoteAnswered) -> None:
+    def _on_vote_response(self, event: ev.VoteAnswered) -> None:
         key: tuple[object, ...] = ("vote", event.candidate_id, event.epoch, event.granted, event.pre_vote)
         joined = self._timeline.joinable(key, event)
         if joined is None:

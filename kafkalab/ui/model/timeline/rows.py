@@ -116,15 +116,15 @@ class TimelineRows:
                 self.rows[place].number += 1
         row.number = self.removed_total + place
         self.rows.insert(place, row)
-        self._note_rewritten(row)
+        self._mark_rewritten(row)
 
     def rewrite(self, row: TimelineRow, headline: str, detail: str) -> None:
         """Update a row's text after another event was merged into it."""
         row.headline, row.detail = headline, detail
         row.count += 1
-        self._note_rewritten(row)
+        self._mark_rewritten(row)
 
-    def _note_rewritten(self, row: TimelineRow) -> None:
+    def _mark_rewritten(self, row: TimelineRow) -> None:
         if row.number < self._known and (self._rewritten_from < 0 or row.number < self._rewritten_from):
             self._rewritten_from = row.number
 

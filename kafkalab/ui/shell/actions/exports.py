@@ -27,7 +27,7 @@ class Exports:
         self._stage = context.stage
         add = context.registry.add
         add(Action("export.picture", tr("Export view as image…"), self._picture, menu="File", order=60, shortcut="Ctrl+E"))
-        add(Action("export.table", tr("Export view as table…"), self._table, menu="File", order=60, shortcut="Ctrl+Shift+E"))
+        add(Action("export.table", tr("Export view as table…"), self._export_table, menu="File", order=60, shortcut="Ctrl+Shift+E"))
         add(Action("export.timeline", tr("Export timeline…"), partial(self._ask_for_table, "timeline", timeline), menu="File", order=60))
         add(
             Action(
@@ -37,7 +37,7 @@ class Exports:
                 menu="View",
                 shortcut="Ctrl+Shift+T",
                 tip=tr("Shows the chart's data as a table that screen readers can read"),
-                why_not=lambda: tr("This view is already a table.") if self._own_export() else "",
+                why_not=lambda: tr("This view is already a table.") if self._custom_export_action() else "",
             )
         )
 
@@ -52,7 +52,7 @@ class Exports:
         else:
             self._context.tell(tr("Saved to {path}").format(path=path))
 
-    def _own_export(self) -> str:
+    def _custom_export_action(self) -> str:
         """Return the name of the current tab's custom export action. Tabs that do not keep all their rows in memory have such an action."""
         return getattr(self._stage.tab.built, "export_action", "")
 
@@ -63,8 +63,8 @@ class Exports:
         shown = getattr(shown, "exported_picture", shown)
         self._ask_path(f"{view.key}.png", PICTURE_FILTERS, lambda path: write_picture(shown, path, view.title))
 
-    def _table(self) -> None:
-        if action := self._own_export():
+    def _export_table(self) -> None:
+        if action := self._custom_export_action():
             self._context.registry[action].trigger()
         else:
             self._ask_for_table(self._stage.current, facts_of(self._context, self._stage.current))

@@ -27,7 +27,7 @@ def manual_dir() -> Path | None:
     return folder / "manual" if folder is not None and (folder / "manual" / FIRST_PAGE).exists() else None
 
 
-def _space_out(document: QTextDocument) -> None:
+def _set_paragraph_spacing(document: QTextDocument) -> None:
     """Set the paragraph spacing explicitly. Qt normally derives the spacing from the font's point size, but this font is sized in
     pixels.
     """
@@ -67,7 +67,7 @@ class ManualDialog(FormDialog):
         self.browser.setOpenLinks(False)
         self.browser.setAccessibleName(tr("Manual"))
         self.browser.anchorClicked.connect(self.follow)
-        self.browser.sourceChanged.connect(lambda: _space_out(self.browser.document()))
+        self.browser.sourceChanged.connect(lambda: _set_paragraph_spacing(self.browser.document()))
         self.add_button(tr("Contents"), lambda: self.show_page(FIRST_PAGE))
         back = self.add_button(tr("Back"), self.browser.backward)
         back.setEnabled(False)

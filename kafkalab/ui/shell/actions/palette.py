@@ -118,7 +118,7 @@ class CommandPalette(QFrame):
             return True
         elif isinstance(event, QKeyEvent) and event.type() == QEvent.Type.KeyPress:
             if event.key() == Qt.Key.Key_Escape:
-                self._leave()
+                self._dismiss()
                 return True
             step = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_PageDown: 10, Qt.Key.Key_PageUp: -10}.get(Qt.Key(event.key()))
             if step is not None:
@@ -156,10 +156,10 @@ class CommandPalette(QFrame):
         if entry is None or entry.reason:
             return
         # Close first: the action may open a dialog.
-        self._leave()
+        self._dismiss()
         entry.run()
 
-    def _leave(self) -> None:
+    def _dismiss(self) -> None:
         before, self._focus_before = self._focus_before, None
         self.hide()
         if before is not None:

@@ -15,7 +15,7 @@ from kafkalab.ui.theme.plain_text import without_mnemonic
 
 def palette_entries(context: WindowContext) -> list[PaletteEntry]:
     """The entries for the current cluster state."""
-    return [*_actions(context), *(entry for source in context.palette_sources for entry in source()), *_things(context)]
+    return [*_actions(context), *(entry for source in context.palette_sources for entry in source()), *_resources(context)]
 
 
 def _actions(context: WindowContext) -> Iterator[PaletteEntry]:
@@ -28,7 +28,7 @@ def _actions(context: WindowContext) -> Iterator[PaletteEntry]:
             yield PaletteEntry(without_mnemonic(shown.text()), kind, shown.trigger, keys, reason, action.menu == "Faults")
 
 
-def _things(context: WindowContext) -> list[PaletteEntry]:
+def _resources(context: WindowContext) -> list[PaletteEntry]:
     cluster = context.cluster
     things = [(node.name, NODE_SIGNS[node.state].word, node.link) for node in cluster.nodes.values()]
     things += [(topic.name, tr("topic"), topic.link) for topic in cluster.sorted_topics]

@@ -168,7 +168,7 @@ class PreferencesDialog(FormDialog):
             form.addRow(title, field)
         # Apply the limits only on close. Otherwise, a partly typed value (the "6" in "60") would be applied immediately and discard part of
         # the recording.
-        self.finished.connect(self._keep_bounds)
+        self.finished.connect(self._save_limits)
         text = tr(
             "The app records continuously and discards the oldest data when either limit is reached. Captured requests have a "
             "separate limit."
@@ -185,7 +185,7 @@ class PreferencesDialog(FormDialog):
         form.addRow(label(text, "muted", wrap=True))
         return page
 
-    def _keep_bounds(self) -> None:
+    def _save_limits(self) -> None:
         for bound, field in self.bounds.items():
             self._context.settings.put(bound.key, field.value())
         apply_bounds(self._context)

@@ -35,7 +35,7 @@ class Showing(QObject):
         exists again.
         """
         context.selection.changed.connect(self._selected)
-        context.selection.returned.connect(self._returned)
+        context.selection.returned.connect(self._return_to_page)
         context.stage.page_changed.connect(self._page_changed)
         context.stage.tab_changed.connect(self._arrange)
         context.stage.refresh_requested.connect(self.refresh)
@@ -119,7 +119,7 @@ class Showing(QObject):
             context.show_page(*context.home_of(link))
         self._arrange()
 
-    def _returned(self, page: str) -> None:
+    def _return_to_page(self, page: str) -> None:
         self._is_returning = True
         self._context.show_page(page)
         self._is_returning = False

@@ -59,7 +59,7 @@ class Sidebar(QWidget):
         self._layout_timer = QTimer(self, singleShot=True, interval=0)
         self._layout_timer.timeout.connect(self._lay_out)
         # Connect this slot before the tree views connect their slots, so that it runs first.
-        self._model.rowsAboutToBeRemoved.connect(self._leave_rows)
+        self._model.rowsAboutToBeRemoved.connect(self._on_rows_about_to_be_removed)
         self._trees = [self._add_tree(section) for section in range(len(places))]
         self._model.rowsInserted.connect(self._rows_inserted)
         self._model.rowsRemoved.connect(lambda: self._layout_timer.start())
@@ -69,7 +69,7 @@ class Sidebar(QWidget):
         )
         self._filter.setParent(self)
         self._filter.hide()
-        self._filter.textChanged.connect(self._narrow)
+        self._filter.textChanged.connect(self._apply_filter)
         self._divider = hairline()
         self._divider.setParent(self)
         self.setMinimumSize(WIDTH_MIN, 2 * ROW_HEIGHT * len(places))
@@ -77,7 +77,7 @@ class Sidebar(QWidget):
 
     def _add_tree(self, section: int) -> SectionTree:
         tree = SectionTree(self._model, section, self)
-        tree.customContextMenuRequested.connect(partial(self._ask_for_menu, tree))
+        tree.customContextMenuRequested.connect(partial(self._request_context_menu, tree))
         tree.selectionModel().currentChanged.connect(self._current_changed)
         tree.activated.connect(self._current_changed)
         tree.clicked.connect(self._current_changed)
@@ -169,9 +169,9 @@ class Sidebar(QWidget):
         for index in filter(QModelIndex.isValid, map(self._model.index_of, links)):
             collapsed = [ancestor.data(LinkRole) for ancestor in _ancestors(index) if not self.tree_of(index).isExpanded(ancestor)]
             if not collapsed or (is_new and all(link is None or link.kind is LinkKind.APPLICATION for link in collapsed)):
-                self._follow(index)
+                self._sync_selection(index)
                 return
-        self._follow(QModelIndex())
+        self._sync_selection(QModelIndex())
 
     def _hide_unlisted(self) -> None:
         unlisted = [tree for tree, place in zip(self._trees, self._places, strict=True) if not place.is_listed()]
@@ -221,7 +221,7 @@ class Sidebar(QWidget):
         """The filter's input field."""
         return self._filter
 
-    def _narrow(self, text: str) -> None:
+    def _apply_filter(self, text: str) -> None:
         self._model.set_filter(text)
         for index in self._model.rows_to_expand()[:EXPANDED_MAX]:
             self.tree_of(index).expand(index)
@@ -246,7 +246,7 @@ class Sidebar(QWidget):
             tree.setCurrentIndex(tree.heading if step > 0 else tree.last_row())
             tree.setFocus()
 
-    def _leave_rows(self, parent: QModelIndex, first: int, last: int) -> None:
+    def _on_rows_about_to_be_removed(self, parent: QModelIndex, first: int, last: int) -> None:
         """Clear the current row if it is about to be removed. Otherwise, Qt would select an adjacent row, and the next action would apply
         to the wrong entity.
         """
@@ -254,7 +254,7 @@ class Sidebar(QWidget):
         while index.isValid() and index.parent() != parent:
             index = index.parent()
         if first <= index.row() <= last:
-            self._follow(QModelIndex())
+            self._sync_selection(QModelIndex())
 
     def _current_changed(self, current: QModelIndex) -> None:
         if self._following or not current.isValid():
@@ -273,7 +273,7 @@ class Sidebar(QWidget):
         previous.selectionModel().clear()
         self._filter.set_rows(tree)
 
-    def _follow(self, index: QModelIndex) -> None:
+    def _sync_selection(self, index: QModelIndex) -> None:
         if index == self._tree.currentIndex() and index.isValid() == self._tree.selectionModel().hasSelection():
             return
         self._following = True
@@ -285,7 +285,7 @@ class Sidebar(QWidget):
             self._tree.selectionModel().clear()
         self._following = False
 
-    def _ask_for_menu(self, tree: SectionTree, position: QPoint) -> None:
+    def _request_context_menu(self, tree: SectionTree, position: QPoint) -> None:
         link = tree.indexAt(position).data(LinkRole)
         if isinstance(link, Link):
             self.context_requested.emit(link, tree.viewport().mapToGlobal(position))

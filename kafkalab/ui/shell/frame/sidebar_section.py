@@ -56,7 +56,7 @@ class SectionTree(QTreeView):
         self.marks: dict[Link | Folder, Tone] = {}
         self.heading = model.section_index(section)
         self.setModel(model)
-        self.setItemDelegate(_Rows(self, model))
+        self.setItemDelegate(_RowDelegate(self, model))
         self.setHeaderHidden(True)
         self.setUniformRowHeights(True)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -186,7 +186,7 @@ class SectionTree(QTreeView):
         painter.restore()
 
 
-class _Rows(TextDelegate):
+class _RowDelegate(TextDelegate):
     """Draws a sidebar row. The icon and the name are on the left. The status text and any warning symbol are on the right."""
 
     def __init__(self, tree: SectionTree, model: SidebarModel) -> None:

@@ -91,7 +91,7 @@ class TimelinePanel(QWidget):
         self._table.selectionModel().currentRowChanged.connect(self._current_changed)
         self._table.clicked.connect(self._clicked)
         self._table.activated.connect(self._activate)
-        self._table.menu_opening.connect(self._menu)
+        self._table.menu_opening.connect(self._fill_menu)
         self._table.verticalScrollBar().valueChanged.connect(self._scrolled)
         self._table.verticalScrollBar().rangeChanged.connect(self._range_changed)
         selection.changed.connect(self._selected_elsewhere)
@@ -118,7 +118,7 @@ class TimelinePanel(QWidget):
         self._model.apply(changes)
         self._show_page()
         if self.follow.isChecked():
-            self._to_end()
+            self._scroll_to_end()
 
     def show_moment(self, at_ms: float | None) -> None:
         """Gray out the rows after ``at_ms``, and scroll to the latest row that is not grayed out. Pass None to return to the live view."""
@@ -164,7 +164,7 @@ class TimelinePanel(QWidget):
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
         if self.follow.isChecked():
-            self._to_end()
+            self._scroll_to_end()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         # Show only complete rows, and leave the remaining height empty.
@@ -188,16 +188,16 @@ class TimelinePanel(QWidget):
         self._model.set_filter(text)
         self._show_page()
         if self.follow.isChecked():
-            self._to_end()
+            self._scroll_to_end()
 
-    def _to_end(self) -> None:
+    def _scroll_to_end(self) -> None:
         self._scrolling = True
         self._table.scrollToBottom()
         self._scrolling = False
 
     def _follow_toggled(self, on: bool) -> None:
         if on:
-            self._to_end()
+            self._scroll_to_end()
 
     def _range_changed(self, _first: int, last: int) -> None:
         if self.follow.isChecked():
@@ -251,7 +251,7 @@ class TimelinePanel(QWidget):
         ):
             self.why_requested.emit(row.event)
 
-    def _menu(self, menu: QMenu, index: QModelIndex) -> None:
+    def _fill_menu(self, menu: QMenu, index: QModelIndex) -> None:
         row = self._model.row_at(index.row())
         if row is None:
             return

@@ -72,16 +72,16 @@ class FactRow(QWidget):
         self._fact = fact
         self._label.set_text(fact.label)
         if fact.prose:
-            self._show_words(fact)
+            self._show_wrapped_text(fact)
         else:
-            self._show_figure(fact)
+            self._show_value(fact)
         self.setCursor(Qt.CursorShape.PointingHandCursor if fact.link is not None else Qt.CursorShape.ArrowCursor)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus if fact.link is not None else Qt.FocusPolicy.NoFocus)
         self.setAccessibleName(f"{fact.label}: {fact.value}")
         self._show_button(fact)
         self._place()
 
-    def _show_figure(self, fact: Fact) -> None:
+    def _show_value(self, fact: Fact) -> None:
         self._value.set_text(fact.value, fact.tip)
         set_role(self._value, _value_role(fact))
         if self._words is not None and not self._words.isHidden():
@@ -89,7 +89,7 @@ class FactRow(QWidget):
             self._value.show()
             self.updateGeometry()
 
-    def _show_words(self, fact: Fact) -> None:
+    def _show_wrapped_text(self, fact: Fact) -> None:
         if self._words is None:
             self._words = label("", wrap=True)
             self._words.setParent(self)
@@ -113,7 +113,7 @@ class FactRow(QWidget):
         if self._button is None:
             self._button = QPushButton(self)
             self._button.setProperty("role", "link")
-            self._button.clicked.connect(self._do)
+            self._button.clicked.connect(self._run_action)
         self._button.setText(caption(fact.action.label))
         self._button.setAccessibleName(f"{fact.action.label}: {fact.label}")
         self._button.show()
@@ -160,7 +160,7 @@ class FactRow(QWidget):
             return ROW_HEIGHT
         return max(self._words.heightForWidth(self._widths(width)[1]), ROW_HEIGHT)
 
-    def _do(self) -> None:
+    def _run_action(self) -> None:
         if self._fact is not None and self._fact.action is not None:
             self._act(self._fact.action)
 

@@ -82,7 +82,7 @@ class _Section(QWidget):
         return self._facts.facts()
 
 
-class _Writes(QWidget):
+class _WriteStatus(QWidget):
     """Shows whether a Produce request to the selected partition would currently succeed with acks=0, acks=1 and acks=all."""
 
     def __init__(self) -> None:
@@ -115,7 +115,7 @@ class _Writes(QWidget):
         self.setAccessibleName("; ".join(f"acks={answer.acks}: {answer.text}" for answer in answers))
 
 
-class _Head(QWidget):
+class _Header(QWidget):
     """Shows the title and the state badge, stacked vertically if they do not fit side by side."""
 
     def __init__(self) -> None:
@@ -168,9 +168,9 @@ class InspectorPanel(QWidget):
         self._actions: list[tuple[str, str]] = []
         set_background(self, "panel")
 
-        self._head = _Head()
+        self._head = _Header()
         self._facts = FactList(selection, self.action_requested.emit)
-        self._writes = _Writes()
+        self._writes = _WriteStatus()
         self._more = _Section(selection, self.action_requested.emit)
         self._metrics = _Section(selection, self.action_requested.emit)
         self._buttons = FlowLayout()
@@ -200,7 +200,7 @@ class InspectorPanel(QWidget):
         self._shown: Inspection | None = None
         self._detail: QWidget | None = None
         self._added_buttons: dict[LinkKind, list[tuple[str, str]]] = {}
-        self._show_nothing()
+        self._show_empty()
 
     @property
     def shown(self) -> Inspection | None:
@@ -228,7 +228,7 @@ class InspectorPanel(QWidget):
             has_left = link is not None and link.kind is LinkKind.CLIENT
             gone = tr("{thing} has disconnected or joined a group.") if has_left else tr("{thing} no longer exists.")
             self._empty.set_sentence(tr(NOTHING_SELECTED) if link is None else gone.format(thing=thing))
-            self._show_nothing()
+            self._show_empty()
             return
         if found != self._shown:
             self._show(found)
@@ -262,7 +262,7 @@ class InspectorPanel(QWidget):
         if widget is None:
             self.refresh(self._cluster.now_ms)
             return
-        self._show_nothing()
+        self._show_empty()
         self._empty.hide()
         if self._whole.indexOf(widget) < 0:
             self._whole.addWidget(widget)
@@ -281,7 +281,7 @@ class InspectorPanel(QWidget):
         """The displayed title and properties, for the clipboard."""
         return "" if self._shown is None else "\n".join([self._shown.title, *(f"{fact.label}\t{fact.value}" for fact in self.facts())])
 
-    def _show_nothing(self) -> None:
+    def _show_empty(self) -> None:
         self._shown = None
         self._scroll.hide()
         self._empty.show()

@@ -65,7 +65,7 @@ class CellReader(QObject):
         self._pause = QTimer(self, singleShot=True, interval=PAUSE_MS)
         self._pause.timeout.connect(self._ask)
         picture.redrawn.connect(self._ask)
-        context.moment_changed.connect(self._forget)
+        context.moment_changed.connect(self._clear_cells)
 
     def chosen(self) -> Cells | str:
         """The record selected in the log view, or a message explaining why the record cannot be read. An empty string means that the record
@@ -81,7 +81,7 @@ class CellReader(QObject):
         ]
         return next((answer for question, answer in answers if isinstance(answer, str) or spot.offset < answer.end_offset), "")
 
-    def _questions(self) -> list[CellsQuestion]:
+    def _visible_queries(self) -> list[CellsQuestion]:
         wanted = [
             (
                 placed_lane.lane.partition,
@@ -104,15 +104,15 @@ class CellReader(QObject):
         if not self._picture.isVisible():
             return
         if self._context.is_past:
-            self._show_recalled()
+            self._show_cached()
         if self._job is not None or self._pause.isActive():
             return
-        questions = self._questions()
+        questions = self._visible_queries()
         if self._context.is_past:
             self._search_capture(questions)
             return
         if missing := [question for question in questions if question not in self._answers]:
-            work, take = partial(self._read, missing), partial(self._take, questions)
+            work, take = partial(self._read, missing), partial(self._apply_cells, questions)
             self._job = self._context.jobs.start(work, owner=self, on_result=take, on_end=self._ended)
 
     def _read(self, questions: list[CellsQuestion], job: Job) -> dict[CellsQuestion, Cells | str]:
@@ -126,19 +126,19 @@ class CellReader(QObject):
                 answers[question] = tr_message(str(error))
         return answers
 
-    def _take(self, questions: list[CellsQuestion], answers: dict[CellsQuestion, Cells | str]) -> None:
+    def _apply_cells(self, questions: list[CellsQuestion], answers: dict[CellsQuestion, Cells | str]) -> None:
         known = self._answers | answers
         self._answers, cells = {asked: known[asked] for asked in questions}, {}
         for question, answer in self._answers.items():
             if isinstance(answer, str):
-                cells[question[:2]] = self._recall(question)
+                cells[question[:2]] = self._cached_cells(question)
             elif (topic := self._context.cluster.topics.get(question.partition.topic)) is not None:
                 cells[question[:2]] = answer
                 self._known.add(topic.topic_id, question.partition.partition, answer.cells)
         self._picture.set_cells(cells)
         self.answered.emit()
 
-    def _recall(self, question: CellsQuestion) -> Cells:
+    def _cached_cells(self, question: CellsQuestion) -> Cells:
         cluster = self._context.cluster
         partition = cluster.partition(*question.partition)
         if partition is None or (replica := partition.replicas.get(question.node_id)) is None:
@@ -146,10 +146,10 @@ class CellReader(QObject):
         writes = self._writes.get(partition.topic, ())
         return self._known.recall(cluster.topics[partition.topic].topic_id, partition, replica, question.offsets, writes)
 
-    def _show_recalled(self) -> None:
-        if (questions := self._questions()) != self._recalled:
+    def _show_cached(self) -> None:
+        if (questions := self._visible_queries()) != self._recalled:
             self._recalled = questions
-            self._picture.set_cells({question[:2]: self._recall(question) for question in questions})
+            self._picture.set_cells({question[:2]: self._cached_cells(question) for question in questions})
 
     def _search_capture(self, questions: list[CellsQuestion]) -> None:
         if questions == self._searched or self._context.cluster.attachment is not None:
@@ -161,17 +161,17 @@ class CellReader(QObject):
         def work(_: Job) -> dict[str, tuple[Write, ...]]:
             return {topic: capture.read(topic, CAPTURED_REQUESTS, at_ms).writes for topic in topics}
 
-        self._job = self._context.jobs.start(work, owner=self, on_result=self._take_writes, on_end=self._ended)
+        self._job = self._context.jobs.start(work, owner=self, on_result=self._apply_writes, on_end=self._ended)
 
-    def _take_writes(self, writes: dict[str, tuple[Write, ...]]) -> None:
+    def _apply_writes(self, writes: dict[str, tuple[Write, ...]]) -> None:
         self._writes, self._recalled = writes, []
-        self._show_recalled()
+        self._show_cached()
 
     def _ended(self) -> None:
         self._job = None
         self._pause.start()
 
-    def _forget(self) -> None:
+    def _clear_cells(self) -> None:
         """Discard the displayed records, because the same offset may hold a different record at the newly displayed time."""
         if self._job is not None:
             self._job.cancel()

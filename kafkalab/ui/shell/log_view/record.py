@@ -51,7 +51,7 @@ class RecordPane(QWidget):
         reader.answered.connect(self.refresh)
         context.changed.connect(self.refresh)
         context.stage.tab_changed.connect(self._close)
-        context.inspector.detail_changed.connect(self._follow_inspector)
+        context.inspector.detail_changed.connect(self._on_inspector_changed)
 
     def refresh(self) -> None:
         """Show the record's current state."""
@@ -81,7 +81,7 @@ class RecordPane(QWidget):
         if not self.isHidden():
             self._context.inspector.show_detail(None)
 
-    def _follow_inspector(self) -> None:
+    def _on_inspector_changed(self) -> None:
         if self._context.inspector.detail is not self and self._picture.chosen is not None:
             self._picture.choose(None)
 

@@ -51,8 +51,8 @@ class RecordBytesDialog(FormDialog):
         self.body.addWidget(self._cards, 1)
         self.resize(1160, 700)
         context.adopt(self.tree)
-        self.tree.field_chosen.connect(self._light_bytes)
-        self.bytes.position_chosen.connect(self._light_field)
+        self.tree.field_chosen.connect(self._highlight_bytes)
+        self.bytes.position_chosen.connect(self._highlight_field)
 
         def read(_: Job) -> tuple[BatchPlace | None, ShownBatch]:
             piece = replica_logs(context.gateway).read_batch(node_id, topic, partition, offset)
@@ -78,7 +78,7 @@ class RecordBytesDialog(FormDialog):
         self._cards.hide()
         self.adjustSize()
 
-    def _light_bytes(self, node: FieldNode) -> None:
+    def _highlight_bytes(self, node: FieldNode) -> None:
         assert self.batch is not None
         run = next(run for run in reversed(self.batch.runs) if run.start <= node.start)
         if run is not self._run:
@@ -87,6 +87,6 @@ class RecordBytesDialog(FormDialog):
             self.source.set_text(run.title)
         self.bytes.light(range(node.start - run.start, node.end - run.start))
 
-    def _light_field(self, position: int) -> None:
+    def _highlight_field(self, position: int) -> None:
         if self.batch is not None and self._run is not None:
             self.tree.choose(path_at(self.batch.fields, self._run.start + position))

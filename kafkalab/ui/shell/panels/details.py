@@ -50,7 +50,7 @@ class DetailsTab(StageView):
         self._context = context
         self._thing = thing
         self._shown = Selection(self)
-        self._shown.changed.connect(self._follow_link)
+        self._shown.changed.connect(self._on_selection_changed)
         self.facts = InspectorPanel(context.cluster, self._shown, context.registry, is_on_page=True)
         self.facts.action_requested.connect(context.take_notice_action)
         self.happened: TableModel[TimelineRow] = TableModel(COLUMNS, lambda row: row.number, lambda row: row.link, self)
@@ -70,12 +70,12 @@ class DetailsTab(StageView):
         link, cluster = self._thing(), self._context.cluster
         self._shown.select(link)
         self.facts.refresh(cluster.now_ms)
-        rows = [] if link is None else [row for row in cluster.timeline[-ROWS_SEARCHED_MAX:] if self._concerns(row, link)]
+        rows = [] if link is None else [row for row in cluster.timeline[-ROWS_SEARCHED_MAX:] if self._is_related(row, link)]
         self.happened.set_rows(rows[: -EVENTS_MAX - 1 : -1])
         self._table.setVisible(bool(rows))
         self._nothing.setVisible(not rows)
 
-    def _concerns(self, row: TimelineRow, thing: Link) -> bool:
+    def _is_related(self, row: TimelineRow, thing: Link) -> bool:
         event = row.link
         match thing.kind:
             case LinkKind.CLUSTER:
@@ -98,7 +98,7 @@ class DetailsTab(StageView):
             case _:
                 return event == thing
 
-    def _follow_link(self, link: Link | None) -> None:
+    def _on_selection_changed(self, link: Link | None) -> None:
         if link is not None and link != self._thing():
             self._context.show_link(link)
             self._refresh_when_seen()

@@ -28,12 +28,12 @@ class TableSelection(QObject):
         self._open_menu = open_menu
         self._following = False
         table.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
-        table.customContextMenuRequested.connect(self._menu)
+        table.customContextMenuRequested.connect(self._open_context_menu)
         table.selectionModel().currentRowChanged.connect(self._current_changed)
         # Handle clicks as well as row changes. While a partition is selected, its topic's row is already the current row, so a click on
         # that row does not emit currentRowChanged.
         table.clicked.connect(self._current_changed)
-        selection.changed.connect(self._follow)
+        selection.changed.connect(self._sync_selection)
         table.model().layoutChanged.connect(self._find_again)
 
     def _current_changed(self, current: QModelIndex) -> None:
@@ -43,7 +43,7 @@ class TableSelection(QObject):
             self._selection.select(link)
             self._following = False
 
-    def _follow(self, link: Link | None) -> None:
+    def _sync_selection(self, link: Link | None) -> None:
         if self._following or (self._table.selectionModel().hasSelection() and self._table.currentIndex().data(LinkRole) == link):
             return
         self._following = True
@@ -60,9 +60,9 @@ class TableSelection(QObject):
     def _find_again(self) -> None:
         """Look up the selected entity's row again. The row may have just been added, or a filter change may have revealed it."""
         if not self._table.currentIndex().isValid():
-            self._follow(self._selection.link)
+            self._sync_selection(self._selection.link)
 
-    def _menu(self, position: QPoint) -> None:
+    def _open_context_menu(self, position: QPoint) -> None:
         link = self._table.indexAt(position).data(LinkRole)
         if isinstance(link, Link):
             self._open_menu(link, self._table.viewport().mapToGlobal(position))

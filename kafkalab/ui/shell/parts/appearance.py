@@ -39,16 +39,16 @@ class Appearance(QObject):
         self.theme = chosen_theme(self.choice)
         self.reduced_motion = settings.flag("reduced_motion", False)
         hints = QGuiApplication.styleHints()
-        hints.colorSchemeChanged.connect(self._follow_choice)
+        hints.colorSchemeChanged.connect(self._update_theme)
         if hasattr(hints, "accessibility"):
-            hints.accessibility().contrastPreferenceChanged.connect(self._follow_choice)
-        self._style()
+            hints.accessibility().contrastPreferenceChanged.connect(self._update_theme)
+        self._apply_style()
 
     def choose_theme(self, choice: str) -> None:
         """Switch the theme. ``choice`` must be one of ``CHOICES``."""
         self.choice = choice
         self._settings.put("theme", choice)
-        self._follow_choice()
+        self._update_theme()
         self.changed.emit()
 
     def set_reduced_motion(self, reduced: bool) -> None:
@@ -57,14 +57,14 @@ class Appearance(QObject):
         self._settings.put("reduced_motion", reduced)
         self.changed.emit()
 
-    def _follow_choice(self) -> None:
+    def _update_theme(self) -> None:
         theme = chosen_theme(self.choice)
         if theme is not self.theme:
             self.theme = theme
-            self._style()
+            self._apply_style()
             self.theme_changed.emit(theme)
 
-    def _style(self) -> None:
+    def _apply_style(self) -> None:
         app = QApplication.instance()
         assert isinstance(app, QApplication)
         # Skip this if the style sheet is unchanged, because applying it restyles every widget.

@@ -95,7 +95,7 @@ class Heading:
     """An additional diagnosis that appears on the page but does not add a symbol to the sidebar."""
 
 
-def _fit_whole_facts(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
+def _fit_summary(text: str, metrics: QFontMetrics | QFontMetricsF, width: float) -> str:
     """Fit the page summary into the available width by dropping whole items. A long title may leave little room, and an elided item such as
     "1…s" for "12 partitions" would be unreadable.
     """
@@ -119,7 +119,7 @@ class PageHead(QWidget):
         self.setFixedHeight(HEIGHT)
         self.title = ElidedLabel("", "page-title", fit_name)
         self.title.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Preferred)
-        self.facts = ElidedLabel("", "muted", _fit_whole_facts)
+        self.facts = ElidedLabel("", "muted", _fit_summary)
         self.more = QPushButton("⋯")
         self.more.setAccessibleName(tr("More actions"))
         self.more.setToolTip(tr("More actions"))

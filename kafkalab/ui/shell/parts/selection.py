@@ -60,8 +60,8 @@ class Selection(QObject):
         self._step(self._future, self._past)
 
     def _step(self, source: list[tuple[Link, str]], target: list[tuple[Link, str]]) -> None:
-        if any(map(self._leads_on, source)):
-            while not self._leads_on(source[-1]):
+        if any(map(self._is_navigable, source)):
+            while not self._is_navigable(source[-1]):
                 source.pop()
             if self._link is not None:
                 target.append((self._link, self._page()))
@@ -69,18 +69,18 @@ class Selection(QObject):
             self._set(link)
             self.returned.emit(page)
 
-    def _leads_on(self, step: tuple[Link, str]) -> bool:
+    def _is_navigable(self, step: tuple[Link, str]) -> bool:
         return step != (self._link, self._page()) and self._exists(step[0])
 
     @property
     def can_go_back(self) -> bool:
         """Whether there is an earlier selection."""
-        return any(map(self._leads_on, self._past))
+        return any(map(self._is_navigable, self._past))
 
     @property
     def can_go_forward(self) -> bool:
         """Whether there is a :meth:`back` to undo."""
-        return any(map(self._leads_on, self._future))
+        return any(map(self._is_navigable, self._future))
 
     def _set(self, link: Link | None) -> None:
         self._link = link

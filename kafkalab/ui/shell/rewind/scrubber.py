@@ -43,7 +43,7 @@ def tone_of(row: TimelineRow) -> Tone:
     return Tone.MUTED if row.tone in (Tone.TEXT, Tone.OFF) else row.tone
 
 
-def _gravity(row: TimelineRow) -> tuple[bool, bool]:
+def _severity(row: TimelineRow) -> tuple[bool, bool]:
     return row.tone is Tone.ERROR, row.tone is Tone.WARN
 
 
@@ -91,11 +91,11 @@ class Scrubber(QWidget):
         place = bisect_left(rows, max(from_ms, self._history.start_ms), key=_AT)
         while place < len(rows) and rows[place].at_ms <= until_ms:
             after = bisect_left(rows, rows[place].at_ms + stretch_ms, place + 1, key=_AT)
-            yield max(rows[place : min(after, place + ROWS_PER_MARK_MAX)], key=_gravity)
+            yield max(rows[place : min(after, place + ROWS_PER_MARK_MAX)], key=_severity)
             place = after
 
     def _row_near(self, x: float) -> TimelineRow | None:
-        return max(self._marks(self._time_at(x - SNAP_PX), self._time_at(x + SNAP_PX), MARK_PX), key=_gravity, default=None)
+        return max(self._marks(self._time_at(x - SNAP_PX), self._time_at(x + SNAP_PX), MARK_PX), key=_severity, default=None)
 
     def refresh(self) -> None:
         """Redraw if something has moved visibly."""
@@ -115,7 +115,7 @@ class Scrubber(QWidget):
             first, knob, last = self.x_of(history.start_ms), self.x_of(self._player.at_ms), self.width() - EDGE_PX
             painter.fillRect(QRectF(EDGE_PX, LINE_Y, first - EDGE_PX, 1), QColor(theme.line))
             painter.fillRect(QRectF(first, LINE_Y - 2, last - first, 4), QColor(theme.line))
-            for row in sorted(self._marks(*self.span, MARK_PX), key=_gravity):
+            for row in sorted(self._marks(*self.span, MARK_PX), key=_severity):
                 painter.fillRect(round(self.x_of(row.at_ms)) - 1, LINE_Y - 6, MARK_PX, 12, QColor(theme.tone(tone_of(row))))
             self._draw_times(painter)
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)

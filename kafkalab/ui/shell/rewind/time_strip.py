@@ -42,7 +42,7 @@ _NEXT: Final[Shapes] = (((-5, -5), (3, 0), (-5, 5)), ((3, -5), (5, -5), (5, 5), 
 _PREVIOUS: Final[Shapes] = tuple(tuple((-x, y) for x, y in shape) for shape in _NEXT)
 
 
-class _Transport(QAbstractButton):
+class _PlaybackButton(QAbstractButton):
     """A button with a media player icon. The icons are drawn as shapes rather than font glyphs, because glyph sizes vary between fonts."""
 
     def __init__(self, context: WindowContext, action: str, shapes: Shapes) -> None:
@@ -53,10 +53,10 @@ class _Transport(QAbstractButton):
         self.setFixedSize(24, 22)
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.clicked.connect(lambda: self._action.trigger())
-        self._action.changed.connect(self._follow)
-        self._follow()
+        self._action.changed.connect(self._sync_with_action)
+        self._sync_with_action()
 
-    def _follow(self) -> None:
+    def _sync_with_action(self) -> None:
         name, keys = without_mnemonic(self._action.text()), self._context.registry.keys_of(self._name)
         self.setAccessibleName(name)
         self.setToolTip(visible_lines(f"{name} ({keys})" if keys else name))
@@ -99,8 +99,8 @@ class TimeStrip(QWidget):
             row.addWidget(widget, stretch)
         vbox((controls, 1), row, on=self, margins=(DOCK_PADDING, 4, DOCK_PADDING, 2), spacing=0)
         context.gateway.busy_changed.connect(self.refresh)
-        context.player.pace_changed.connect(self._show_pace)
-        self._show_pace()
+        context.player.pace_changed.connect(self._show_playback_state)
+        self._show_playback_state()
         self.refresh()
 
     def _make_controls(self) -> QHBoxLayout:
@@ -109,7 +109,7 @@ class TimeStrip(QWidget):
         """
         context = self._context
         self.scrubber = Scrubber(context)
-        self.play = _Transport(context, "time.play", _PAUSE)
+        self.play = _PlaybackButton(context, "time.play", _PAUSE)
         self.speed, self.live = QPushButton(), QPushButton()
         speeds = QMenu(self.speed)
         speeds.addActions([context.registry[speed_action(speed)] for speed in SPEEDS])
@@ -121,14 +121,19 @@ class TimeStrip(QWidget):
         self.live.setFixedWidth(LIVE_WIDTH)
         self.live.clicked.connect(lambda: context.player.go_live())
         row = hbox(spacing=2)
-        for widget in (_Transport(context, "time.previous", _PREVIOUS), self.play, _Transport(context, "time.next", _NEXT), self.speed):
+        for widget in (
+            _PlaybackButton(context, "time.previous", _PREVIOUS),
+            self.play,
+            _PlaybackButton(context, "time.next", _NEXT),
+            self.speed,
+        ):
             row.addWidget(widget, 0, Qt.AlignmentFlag.AlignTop)
         row.addWidget(self.scrubber, 1)
         row.addWidget(self.live, 0, Qt.AlignmentFlag.AlignTop)
         self.live.setVisible(context.has_cluster)
         return row
 
-    def _show_pace(self) -> None:
+    def _show_playback_state(self) -> None:
         player = self._context.player
         self.play.shapes = _PAUSE if player.pace else _PLAY
         self.speed.setText(speed_words(player.speed) + " ▾")

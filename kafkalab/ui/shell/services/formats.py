@@ -21,11 +21,11 @@ def formats_of(context: WindowContext) -> FormatStore:
         # Use the built-in schema registry only for a live cluster. For a recording, that registry is no longer running, and another server
         # may now be using its address.
         if context.has_cluster:
-            _follow_own_registry(context, store)
+            _track_builtin_registry(context, store)
     return store
 
 
-def _follow_own_registry(context: WindowContext, store: FormatStore) -> None:
+def _track_builtin_registry(context: WindowContext, store: FormatStore) -> None:
     def update(change: ChangeSet) -> None:
         if Part.SCHEMAS in change.parts:
             store.set_own_registry(_own_registry(context))

@@ -114,9 +114,9 @@ class Drawing:
             else:
                 self._draw_bars(placement)
             if placement.lane.is_reported and not placement.lane.log and placement.lane.log.start == placement.axis.first:
-                self._write(placement.axis.left + 8, placement.top + CELL_HEIGHT / 2, tr("no records"), self._theme.muted)
+                self._draw_label(placement.axis.left + 8, placement.top + CELL_HEIGHT / 2, tr("no records"), self._theme.muted)
             self._draw_segments(placement)
-            self._draw_gone(placement)
+            self._draw_removed(placement)
             above, below = self._label_rows(1), self._label_rows(1)
             self._draw_notes(placement, below)
             self._draw_marks(
@@ -136,7 +136,7 @@ class Drawing:
             # Paint over cells that have scrolled into the area reserved for row names.
             self._painter.fillRect(QRectF(0, 0, self._names_width - 2, self._area.height()), colour(self._theme.panel))
         if lanes and self._scene.is_one_partition:
-            self._write(DOCK_PADDING, AXIS_HEIGHT - 12, tr("offset"), self._theme.muted)
+            self._draw_label(DOCK_PADDING, AXIS_HEIGHT - 12, tr("offset"), self._theme.muted)
         titles = tuple(placement.lane.title for placement in lanes)
         for placement in lanes:
             self._draw_names(placement, titles)
@@ -145,12 +145,12 @@ class Drawing:
     def _label_rows(self, rows: int) -> LabelRows:
         return LabelRows(self._names_width - 2, self._area.right() - 4, rows)
 
-    def _write(self, left: float, middle: float, words: str, tone: str) -> QRectF:
+    def _draw_label(self, left: float, middle: float, words: str, tone: str) -> QRectF:
         rect = line_rect(left, middle, text_width(words, self._font), LINE_HEIGHT)
         draw_text(self._painter, rect, words, self._font, tone, elide=False)
         return rect
 
-    def _look(self, lane: LogLane, kind: RecordKind) -> Look:
+    def _cell_style(self, lane: LogLane, kind: RecordKind) -> Look:
         look = looks_of(self._theme, lane.colour)[kind]
         self._legend.setdefault(kind, look)
         return look
@@ -163,7 +163,7 @@ class Drawing:
             title.setWidth(min(text_width(lane.title, title_font) + 2, width - badge_width - 4))
             badge = QRectF(title.right() + 4, placement.top - 1, badge_width, LINE_HEIGHT)
             rounded(self._painter, badge, 3, theme.panel, pen(theme.accent))
-            self._write(badge.left() + 5, badge.center().y(), tr("ISR"), theme.accent)
+            self._draw_label(badge.left() + 5, badge.center().y(), tr("ISR"), theme.accent)
         draw_name_among(self._painter, title, lane.title, titles, title_font, theme.text)
         draw_text(self._painter, line_rect(DOCK_PADDING, placement.top + 22, width), lane.detail, self._font, theme.tone(lane.tone))
         draw_text(self._painter, line_rect(DOCK_PADDING, placement.top + 37, width), lane.figures, self._font, theme.muted)
@@ -175,19 +175,19 @@ class Drawing:
         for offset in range(max(axis.first, lane.log.start), min(axis.end, lane.log.stop)):
             if (kind := placement.kind_at(offset)) is None:
                 continue
-            look, box, cell = self._look(lane, kind), placement.box(offset, offset + 1), placement.cells.get(offset)
+            look, box, cell = self._cell_style(lane, kind), placement.box(offset, offset + 1), placement.cells.get(offset)
             draw_box(self._painter, box, look)
             lines = [] if self._scene.is_one_partition else [_last_digits(offset, box.width() - 4)]
             if cell is not None and kind is not RecordKind.HOLE and _has_room_for(cell_words(cell), box.width()):
                 lines.append(cell_words(cell))
             if box.width() > CELL_HEIGHT and (span := lane.labelled_at(offset)) is not None:
-                self._write_in_cell(box, [*lines, *span.label][-2:], look)
+                self._draw_cell_text(box, [*lines, *span.label][-2:], look)
             elif kind is not RecordKind.HOLE and not look.sign and (value := _value_below(" ".join(lines), cell, box.width())):
-                self._write_in_cell(box, [" ".join(lines), value], look, is_value=True)
+                self._draw_cell_text(box, [" ".join(lines), value], look, is_value=True)
             else:
-                self._write_in_cell(box, lines, look, is_value=cell is not None and cell.key is None)
+                self._draw_cell_text(box, lines, look, is_value=cell is not None and cell.key is None)
 
-    def _write_in_cell(self, box: QRectF, lines: Sequence[str], look: Look, *, is_value: bool = False) -> None:
+    def _draw_cell_text(self, box: QRectF, lines: Sequence[str], look: Look, *, is_value: bool = False) -> None:
         """Draw text in a cell. Keys are elided in the middle. Values are elided at the end, because the cell holds only a prefix of the
         value.
         """
@@ -217,12 +217,12 @@ class Drawing:
             chip = QRectF(axis.left + 4, placement.top + 7, text_width(words, self._font) + 10, LINE_HEIGHT)
             if chip.right() + axis.width / 8 < axis.x_of(lane.log.stop):
                 rounded(self._painter, chip, 3, self._theme.panel, None)
-                self._write(chip.left() + 5, chip.center().y(), words, self._theme.muted)
+                self._draw_label(chip.left() + 5, chip.center().y(), words, self._theme.muted)
 
     def _draw_spans(self, placement: Placed, spans: Sequence[RecordSpan]) -> None:
         for span in spans:
             if span.kind in _ALWAYS_SEEN or (span.end - span.first) * placement.axis.step >= 1:
-                draw_box(self._painter, placement.box(span.first, span.end), self._look(placement.lane, span.kind), BAR_RADIUS)
+                draw_box(self._painter, placement.box(span.first, span.end), self._cell_style(placement.lane, span.kind), BAR_RADIUS)
 
     def _draw_holes(self, placement: Placed) -> None:
         """Show where records have been removed from the log. If the zoom level allows it, draw each gap individually. Otherwise, reduce
@@ -239,18 +239,21 @@ class Drawing:
             left, height = axis.x_of(first), CELL_HEIGHT if share >= 1 else min(CELL_HEIGHT * share, CELL_HEIGHT - 2)
             boxes.append(QRectF(left, placement.top, axis.x_of(min(end, exact_from)) - left, height))
         if boxes := [box for box in boxes if box.width()]:
-            look = self._look(lane, RecordKind.HOLE)
+            look = self._cell_style(lane, RecordKind.HOLE)
             self._fill(boxes, look.fill)
             rounded(self._painter, placement.box(lane.log.start, lane.log.stop), BAR_RADIUS, None, look.outline)
 
-    def _draw_gone(self, placement: Placed) -> None:
+    def _draw_removed(self, placement: Placed) -> None:
         """Draw a strip below a replica's row to show records that are no longer in the replica's log."""
         gone = sorted((span for span in placement.lane.spans if span.is_gone), key=lambda span: RANK[span.kind])
         for span in {(span.first, span.end): span for span in gone}.values():
             if span.first < placement.axis.end and placement.axis.first < span.end:
                 box = placement.box(span.first, span.end)
                 draw_box(
-                    self._painter, QRectF(box.left(), box.bottom() + 3, box.width(), 6), self._look(placement.lane, span.kind), BAR_RADIUS
+                    self._painter,
+                    QRectF(box.left(), box.bottom() + 3, box.width(), 6),
+                    self._cell_style(placement.lane, span.kind),
+                    BAR_RADIUS,
                 )
 
     def _draw_segments(self, placement: Placed) -> None:
@@ -301,7 +304,7 @@ class Drawing:
                 painter.setPen(pen(tone))
                 corners = ((box.left() + 0.5, 0), (box.left() + 0.5, 4.5), (box.right() - 0.5, 4.5), (box.right() - 0.5, 0))
                 painter.drawPolyline([QPointF(x, top + y) for x, y in corners])
-            rect, tip = self._write(found[0], top + 14, words, tone), f"{span.note}\n{range_words(span.first, span.end)}"
+            rect, tip = self._draw_label(found[0], top + 14, words, tone), f"{span.note}\n{range_words(span.first, span.end)}"
             self.labels.append(OffsetsLabel(rect, placement.lane.partition, range(span.first, span.end), tip))
 
     def _draw_marks(self, marks: Sequence[OffsetMark], lanes: Sequence[Placed], middle: float, room: LabelRows) -> None:
@@ -326,7 +329,7 @@ class Drawing:
             if is_in_sight:
                 self._draw_line(mark, lanes, x, y)
             if found is not None:
-                rect = self._write(found[0], y, words, tone)
+                rect = self._draw_label(found[0], y, words, tone)
                 self.labels.append(OffsetsLabel(rect, partition, range(mark.offset, mark.offset + 1), mark.words))
 
     def _draw_line(self, mark: OffsetMark, lanes: Sequence[Placed], x: float, words_y: float) -> None:
@@ -352,7 +355,7 @@ class Drawing:
                 rounded(painter, QRectF(left, 8, right - left, 17), 3, theme.raised, None)
                 choices = (tr("leader epoch {epoch}").format(epoch=epoch.number), tr("epoch {epoch}").format(epoch=epoch.number))
                 words = next((choice for choice in (*choices, str(epoch.number)) if text_width(choice, self._font) + 10 < right - left), "")
-                self._write(left + 7, 16.5, words, theme.muted)
+                self._draw_label(left + 7, 16.5, words, theme.muted)
         middle, width = AXIS_HEIGHT - 12, text_width(format_offset(axis.end), font)
         for offset in axis.ticks(width if axis.has_cells else max(width, TICKS_APART_MIN)):
             x = axis.x_of(offset) + (axis.step / 2 if axis.has_cells else 0)
@@ -382,7 +385,7 @@ class Drawing:
             else:
                 draw_box(self._painter, sample, look)
                 draw_text(self._painter, sample, look.sign or "—" * look.is_struck, mono_font(8, bold=True), look.ink, CENTRE, elide=False)
-            self._write(left + 26, middle, words, self._theme.muted)
+            self._draw_label(left + 26, middle, words, self._theme.muted)
             left += width
 
 

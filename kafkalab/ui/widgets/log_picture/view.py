@@ -84,11 +84,11 @@ class LogPicture(PaintedView):
         """Redraw if the model change could affect the displayed logs."""
         if self.isVisible() and (change.touches(*_PARTS) or not change.partitions.isdisjoint(self.scene.logs)):
             if change.is_jump:
-                self._begin_anew()
+                self._reset_view()
             else:
                 self.refresh()
 
-    def _begin_anew(self) -> None:
+    def _reset_view(self) -> None:
         """Reset the view state, so that the display does not depend on what was shown before."""
         self.viewport.forget_tail()
         self.refresh()
@@ -134,14 +134,14 @@ class LogPicture(PaintedView):
             axis = Axis(self.viewport.first(lane.partition), self.viewport.span, self._names_width(), self._axis_width())
             lanes.append(placed(first + number, lane, axis, above + number * lane_height, self.cells.get((lane.partition, lane.node_id))))
         before, self.lanes = self.lanes, lanes
-        self._start_glide(before)
+        self._start_animation(before)
         # Skip unnecessary redraws. Rates are sampled several times a second, even in an idle cluster.
         if (drawn := (lanes, self.scene.marks, self.scene.epochs, self.chosen, self._row)) != self._drawn:
             self._drawn = drawn
             self.invalidate()
         self.redrawn.emit()
 
-    def _start_glide(self, before: list[Placed]) -> None:
+    def _start_animation(self, before: list[Placed]) -> None:
         """Animate the shift when new records push the visible records aside, so that the movement is easy to follow."""
         if not (before and self.lanes and self.scene.is_one_partition):
             return
@@ -150,13 +150,13 @@ class LogPicture(PaintedView):
         if (old.lane.partition, old.axis.span) != (new.lane.partition, new.axis.span) or not 0 <= moved < new.axis.span / 2:
             self._glide.stop()
         elif moved and new.axis.has_cells and self.viewport.follows and not (self.reduce_motion or self._is_dragging):
-            distance = moved * new.axis.step + self._glided()
+            distance = moved * new.axis.step + self._remaining_glide()
             self._glide.stop()
             self._glide.setStartValue(distance)
             self._glide.setEndValue(0.0)
             self._glide.start()
 
-    def _glided(self) -> float:
+    def _remaining_glide(self) -> float:
         """The remaining animation distance: how many pixels the cells are to the right of their final positions."""
         return float(self._glide.currentValue()) if self._glide.state() is QVariantAnimation.State.Running else 0.0
 
@@ -230,7 +230,7 @@ class LogPicture(PaintedView):
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
-        self._begin_anew()
+        self._reset_view()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -251,7 +251,7 @@ class LogPicture(PaintedView):
     def draw_picture(self, painter: QPainter, ratio: float) -> None:
         """Draw the visible rows."""
         lanes = self.lanes
-        if distance := self._glided():
+        if distance := self._remaining_glide():
             lanes = [lane._replace(axis=lane.axis.shifted(distance)) for lane in lanes]
         drawing = Drawing(painter, self.theme, self.scene, QRectF(self.rect()), self._names_width())
         drawing.draw(lanes)
@@ -275,9 +275,9 @@ class LogPicture(PaintedView):
                 )
                 rounded(painter, region.rect, RADIUS_FIELD, None, outline)
             if self.chosen is not None and self.chosen[:2] == (placement.lane.partition, placement.lane.node_id):
-                self._draw_chosen(painter, placement, self.chosen.offset)
+                self._draw_selection(painter, placement, self.chosen.offset)
 
-    def _draw_chosen(self, painter: QPainter, placement: Placed, offset: int) -> None:
+    def _draw_selection(self, painter: QPainter, placement: Placed, offset: int) -> None:
         if not placement.axis.first <= offset < placement.axis.end:
             return
         box = placement.box(offset, offset + 1)
@@ -304,7 +304,7 @@ class LogPicture(PaintedView):
     def tip_at(self, point: QPointF) -> str:
         """The tooltip for the record or label at a point; empty if there is none."""
         if (found := self._record_at(point)) is not None:
-            return _record_words(*found)
+            return _record_text(*found)
         return "" if (label := self._label_at(point)) is None else label.tip
 
     def event(self, event: QEvent) -> bool:
@@ -434,10 +434,10 @@ class LogPicture(PaintedView):
         if log := placement.lane.log:
             self._row, offset = placement.row, min(max(offset, log.start), log.stop - 1)
             self.choose(Spot(placement.lane.partition, placement.lane.node_id, offset))
-            announce(self, _record_words(placement, offset))
+            announce(self, _record_text(placement, offset))
 
 
-def _record_words(placement: Placed, offset: int) -> str:
+def _record_text(placement: Placed, offset: int) -> str:
     kind, cell, segment = placement.kind_at(offset), placement.cells.get(offset), placement.lane.segment_at(offset)
     lines = [f"{placement.lane.title} · " + tr("offset {offset}").format(offset=format_offset(offset))]
     lines += [] if cell is None else [cell_words(cell)]

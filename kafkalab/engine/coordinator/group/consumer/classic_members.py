@@ -164,7 +164,7 @@ class ClassicMembers:
         if (
             member.epoch < group.assignment_epoch
             or member.state is MemberState.UNREVOKED_PARTITIONS
-            or (member.state is MemberState.UNRELEASED_PARTITIONS and not _waits(group, member))
+            or (member.state is MemberState.UNRELEASED_PARTITIONS and not _has_unreleased_partitions(group, member))
             # In a group with only classic members, a new assignment is computed only on JoinGroup, so make this member rejoin. Apache Kafka
             # omits this step, so in Kafka the partitions of the last consumer protocol member stay unassigned after it leaves the group.
             or (group.epoch > group.assignment_epoch and all(other.classic is not None for other in group.members.values()))
@@ -228,7 +228,7 @@ def _supports(group: ConsumerGroup, protocol_type: str, names: Iterable[str]) ->
     return protocol_type == CONSUMER_PROTOCOL_TYPE and bool(common)
 
 
-def _waits(group: ConsumerGroup, member: ConsumerMember) -> bool:
+def _has_unreleased_partitions(group: ConsumerGroup, member: ConsumerMember) -> bool:
     """Whether any partition in the member's target assignment is still owned by another member."""
     return any(
         partition not in member.assigned.get(topic_id, ()) and group.is_owned(topic_id, partition)

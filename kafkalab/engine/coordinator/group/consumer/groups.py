@@ -99,7 +99,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
             reported = {topic.topic_id: topic.partitions for topic in request.topic_partitions if topic.topic_id is not None}
         is_joining = request.member_epoch == 0
         before = self.member_before(change, member_id, request.instance_id, is_joining=is_joining)
-        self._check_epoch(before, request.member_epoch, owns_only_assigned=_is_within(reported, before))
+        self._check_epoch(before, request.member_epoch, owns_only_assigned=_is_subset_of_assignment(reported, before))
         member = replace(
             before,
             instance_id=before.instance_id if request.instance_id is None else request.instance_id,
@@ -280,7 +280,7 @@ class ConsumerGroups(EpochGroups[ConsumerGroup, ConsumerMember]):
         return super()._session_timeout_ms(group, member) if member.classic is None else member.classic.session_timeout_ms
 
 
-def _is_within(reported: Reported, member: ConsumerMember) -> bool:
+def _is_subset_of_assignment(reported: Reported, member: ConsumerMember) -> bool:
     """Whether the partitions that the member reports owning are a subset of its assignment."""
     return reported is not None and all(
         partition in member.assigned.get(topic_id, ()) for topic_id, owned in reported.items() for partition in owned

@@ -84,7 +84,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
             if self._appended is not None and self._appended.records[-1][0] is key:
                 self._appended.is_in_log = True
             elif value is None and isinstance(key, self.kind.metadata_key):
-                self._delete_late(group_id, key)
+                self._apply_late_tombstone(group_id, key)
             return
         group = self.by_id.get(group_id)
         if group is None:
@@ -101,7 +101,7 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         if value is None and isinstance(key, self.kind.metadata_key):
             del self.by_id[group_id]
 
-    def _delete_late(self, group_id: str, key: RecordKey) -> None:
+    def _apply_late_tombstone(self, group_id: str, key: RecordKey) -> None:
         """Apply a group tombstone that was committed after its delete request timed out. The timeout restores the group in memory, so the
         group has to be removed again.
         """

@@ -87,11 +87,11 @@ class ShareGroup(EpochGroup[ShareMember]):
             case ShareGroupMemberMetadataKey():
                 assert isinstance(value, ShareGroupMemberMetadataValue)
                 names = frozenset(value.subscribed_topic_names)
-                member = replace(self._or_new(key.member_id), rack_id=value.rack_id, topic_names=names)
+                member = replace(self._member_or_new(key.member_id), rack_id=value.rack_id, topic_names=names)
                 self._put(key.member_id, replace(member, client_id=value.client_id, client_host=value.client_host))
             case ShareGroupCurrentMemberAssignmentKey() if value is not None:
                 assert isinstance(value, ShareGroupCurrentMemberAssignmentValue)
-                member = replace(self._or_new(key.member_id), epoch=value.member_epoch, previous_epoch=value.previous_member_epoch)
+                member = replace(self._member_or_new(key.member_id), epoch=value.member_epoch, previous_epoch=value.previous_member_epoch)
                 self._put(key.member_id, replace(member, assigned=target_from_record(value.assigned_partitions)))
             case ShareGroupCurrentMemberAssignmentKey() if key.member_id in self.members:
                 self._put(key.member_id, replace(self.members[key.member_id], epoch=LEFT, previous_epoch=LEFT, assigned=NO_TARGET))
@@ -114,7 +114,7 @@ class ShareGroup(EpochGroup[ShareMember]):
                 self.deleting = frozenset(topic.topic_id for topic in topics.deleting_topics)
         return super().replay(key, value)
 
-    def _or_new(self, member_id: str) -> ShareMember:
+    def _member_or_new(self, member_id: str) -> ShareMember:
         return self.members.get(member_id) or ShareMember(member_id=member_id)
 
     @property

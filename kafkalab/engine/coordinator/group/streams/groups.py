@@ -128,7 +128,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
             group.description, group.wants_description = None, True
             if delay_ms := self._setting(group.group_id, GroupSetting.STREAMS_INITIAL_DELAY):
                 self._timers.schedule(("initial delay", group.group_id), delay_ms, lambda: self._end_initial_delay(group))
-        self._note_reports(group, request, configured, create_topics)
+        self._store_heartbeat_state(group, request, configured, create_topics)
         delay = self._update_target(change)
         member = group.members[member_id]
         after = member.reconciled(
@@ -191,7 +191,7 @@ class StreamsGroups(EpochGroups[StreamsGroup, StreamsMember]):
         """Return the client tags that members are expected to provide. As in Kafka 4.4, the assignor does not use the tags yet."""
         return GroupSetting.STREAMS_TAGS.list_for(group.group_id, self._config, self._topics.image)
 
-    def _note_reports(
+    def _store_heartbeat_state(
         self, group: StreamsGroup, request: StreamsGroupHeartbeatRequest, configured: ConfiguredTopology, create_topics: CreateTopics
     ) -> None:
         """Store the task offsets and shutdown requests from a heartbeat. These are kept only in memory. Also request the creation of any

@@ -89,15 +89,15 @@ class StreamsMember(EpochMember):
         if may_run(lost):
             # If the member has just completed another revocation, increment its epoch to distinguish the two revocations.
             epoch = self.epoch + (self.state is MemberState.UNREVOKED_PARTITIONS)
-            return self._stepped(MemberState.UNREVOKED_PARTITIONS, epoch, kept, lost)
+            return self._with_state(MemberState.UNREVOKED_PARTITIONS, epoch, kept, lost)
         free = (
             frozenset(task for task in wanted if task in own or not is_blocked(task, is_active))
             for wanted, own, is_active in zip(target, kept, (True, False, False), strict=True)
         )
         assigned = TaskRoles(*free)
-        return self._stepped(MemberState.STABLE if assigned == target else MemberState.UNRELEASED_PARTITIONS, target_epoch, assigned)
+        return self._with_state(MemberState.STABLE if assigned == target else MemberState.UNRELEASED_PARTITIONS, target_epoch, assigned)
 
-    def _stepped(self, state: MemberState, epoch: int, assigned: TaskRoles, revoking: TaskRoles = NO_TASKS) -> StreamsMember:
+    def _with_state(self, state: MemberState, epoch: int, assigned: TaskRoles, revoking: TaskRoles = NO_TASKS) -> StreamsMember:
         before = self.assigned.active
         return replace(
             self,

@@ -52,7 +52,7 @@ class ConfiguredTopology(NamedTuple):
     """The reason why tasks cannot be assigned yet, or None if the topology is ready."""
 
 
-class _WrongPartitions(Exception):
+class _PartitionCountMismatch(Exception):
     """Raised when the partition counts of existing topics do not match the topology."""
 
 
@@ -65,12 +65,12 @@ def copartitioned(part: Subtopology) -> list[tuple[str, ...]]:
     """Return the sets of topics that must have the same partition count because they are joined."""
     repartitioned = [topic.name for topic in part.repartition_source_topics]
     return [
-        (*_picked(part.source_topics, group.source_topics), *_picked(repartitioned, group.repartition_source_topics))
+        (*_names_at(part.source_topics, group.source_topics), *_names_at(repartitioned, group.repartition_source_topics))
         for group in part.copartition_groups
     ]
 
 
-def _picked(names: Sequence[str], indexes: Sequence[int]) -> list[str]:
+def _names_at(names: Sequence[str], indexes: Sequence[int]) -> list[str]:
     return [names[index] for index in indexes if 0 <= index < len(names)]
 
 
@@ -101,10 +101,10 @@ def validate(topology: StreamsGroupTopologyValue) -> None:
     if len(ids) < len(parts) or any(len(subtopology_id) > SUBTOPOLOGY_ID_LENGTH_MAX for subtopology_id in ids):
         raise _invalid(f"Each subtopology must have a unique id of at most {SUBTOPOLOGY_ID_LENGTH_MAX} characters.")
     for part in parts:
-        _validate_part(part)
+        _validate_subtopology(part)
 
 
-def _validate_part(part: Subtopology) -> None:
+def _validate_subtopology(part: Subtopology) -> None:
     if part.source_topic_regex:
         raise ApiError(Errors.INVALID_REQUEST, "Regular expressions for source topics are not supported yet.")
     for topic in part.state_changelog_topics:
@@ -132,7 +132,7 @@ def configure(topology: StreamsGroupTopologyValue, partition_count: Callable[[st
         return ConfiguredTopology({}, {}, (), status)
     try:
         return _configure(parts, partition_count)
-    except _WrongPartitions as wrong:
+    except _PartitionCountMismatch as wrong:
         return ConfiguredTopology({}, {}, (), StreamsStatus(StreamsStatusCode.INCORRECTLY_PARTITIONED_TOPICS, str(wrong)))
 
 
@@ -151,7 +151,7 @@ def _configure(parts: Sequence[Subtopology], existing: Callable[[str], int | Non
             common = _common_count({name: count(name) for name in names if name not in own}, own, fixed_counts)
             for name, partitions in own.items():
                 if name in fixed and partitions != common:
-                    raise _WrongPartitions(
+                    raise _PartitionCountMismatch(
                         f"Number of partitions [{partitions}] of repartition topic [{name}] "
                         f"doesn't match number of partitions [{common}] of the source topic."
                     )
@@ -176,7 +176,7 @@ def _configure(parts: Sequence[Subtopology], existing: Callable[[str], int | Non
         if found is None:
             missing[topic.name] = topic
         elif found != topic.partitions:
-            raise _WrongPartitions(
+            raise _PartitionCountMismatch(
                 f"Existing topic {topic.name} has different number of partitions: expected {topic.partitions}, found {found}"
             )
     status = StreamsStatus(StreamsStatusCode.MISSING_INTERNAL_TOPICS, f"Internal topics are missing: {_summary(missing)}")
@@ -222,7 +222,7 @@ def _common_count(sources: Mapping[str, int], repartitioned: Mapping[str, int], 
     candidates = set(sources.values()) or fixed or {max(repartitioned.values())}
     if len(candidates) > 1:
         listed = ", ".join(f"{name}={count}" for name, count in sorted((sources or repartitioned).items()))
-        raise _WrongPartitions(f"Following topics do not have the same number of partitions: [{{{listed}}}]")
+        raise _PartitionCountMismatch(f"Following topics do not have the same number of partitions: [{{{listed}}}]")
     return min(candidates)
 
 

@@ -148,7 +148,7 @@ class ZooKeeperServer:
             reply = ZkReply(request.op)
         else:
             reply, changes = self.state.tree.write(request, stamp)
-            self._announce(changes)
+            self._fire_watches(changes)
         if origin is not None:
             origin.handle_written(reply)
 
@@ -159,9 +159,9 @@ class ZooKeeperServer:
             client.close("the session has expired")
         self.state.deadlines_ms.pop(session_id, None)
         self._reporter.session_ended(session_id, self.state.sessions.pop(session_id), is_expired=is_expired)
-        self._announce(self.state.tree.delete_ephemerals(stamp))
+        self._fire_watches(self.state.tree.delete_ephemerals(stamp))
 
-    def _announce(self, changes: list[ZnodeChange]) -> None:
+    def _fire_watches(self, changes: list[ZnodeChange]) -> None:
         """Fire the watches for these znode changes. A client must receive the watch event before any reply that reflects the change."""
         for change in changes:
             if self.state.watches.fire(change):

@@ -17,7 +17,7 @@ SERVER_VERSION: Final = f"3.8.4-KafkaLab-{__version__}"
 _NOT_SERVED: Final = frozenset(b"cons crst dirs dump gtmk hash srst stmk wchc wchp wchs".split())
 
 
-def _figures(server: ZkServerState) -> dict[str, object]:
+def _metrics(server: ZkServerState) -> dict[str, object]:
     counters = server.counters
     return {
         "version": SERVER_VERSION,
@@ -40,7 +40,7 @@ def _srvr(server: ZkServerState, clients: str = "") -> str:
         "Received: {packets_received}\nSent: {packets_sent}\nConnections: {num_alive_connections}\n"
         "Outstanding: {outstanding_requests}\nZxid: {zxid:#x}\nMode: {server_state}\nNode count: {znode_count}\n"
     )
-    return text.format(clients=clients, zxid=server.zab.applied_zxid, **_figures(server))
+    return text.format(clients=clients, zxid=server.zab.applied_zxid, **_metrics(server))
 
 
 def _stat(server: ZkServerState) -> str:
@@ -52,7 +52,7 @@ def _stat(server: ZkServerState) -> str:
 
 
 def _mntr(server: ZkServerState) -> str:
-    figures = _figures(server) | {
+    figures = _metrics(server) | {
         "watch_count": len(server.watches),
         "ephemerals_count": sum(map(len, server.tree.ephemerals.values())),
         "approximate_data_size": sum(len(path) + len(node.data or b"") for path, node in server.tree.nodes.items()),

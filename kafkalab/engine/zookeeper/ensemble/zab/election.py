@@ -45,7 +45,7 @@ class FastLeaderElection(ZabRole):
         self._enter_round(self._member.election_round + 1, self._own)
 
     def beat(self) -> None:
-        self._tell_all()
+        self._broadcast_vote()
 
     def handle_connected(self, peer_id: int) -> None:
         self._tell(peer_id)
@@ -91,7 +91,7 @@ class FastLeaderElection(ZabRole):
     def _change_vote(self, vote: ZabVote) -> None:
         self._vote = vote
         self._alarm.cancel()
-        self._tell_all()
+        self._broadcast_vote()
 
     def _count(self) -> None:
         member, vote = self._member, self._vote
@@ -104,7 +104,7 @@ class FastLeaderElection(ZabRole):
         elif is_unanimous or not self._alarm.is_set:
             self._alarm.set(0.0 if is_unanimous else FINALIZE_WAIT_MS, lambda: member.guard(lambda: member.settle(vote.server_id)))
 
-    def _tell_all(self) -> None:
+    def _broadcast_vote(self) -> None:
         for peer_id in sorted(self._member.connected):
             self._tell(peer_id)
 

@@ -107,16 +107,16 @@ class ZabLeader(ZabRole):
         # Announce this leader to the connected peers that are not following it. The writes also reveal dead connections to peers that have
         # lost power.
         self._announce(member.connected - self._learners.keys())
-        self._keep_majority(translatable("no response from a majority of servers within syncLimit"))
+        self._check_quorum(translatable("no response from a majority of servers within syncLimit"))
 
     def handle_connected(self, peer_id: int) -> None:
         self._announce([peer_id])
 
     def handle_disconnected(self, peer_id: int) -> None:
         self._learners.pop(peer_id, None)
-        self._keep_majority(translatable("this server is no longer connected to a majority of servers"))
+        self._check_quorum(translatable("this server is no longer connected to a majority of servers"))
 
-    def _keep_majority(self, cause: str) -> None:
+    def _check_quorum(self, cause: str) -> None:
         if self.is_serving and len(self.synced_followers) + 1 < self._member.majority:
             self._member.look(cause)
 

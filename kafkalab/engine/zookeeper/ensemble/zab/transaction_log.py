@@ -80,7 +80,7 @@ class ZabLog:
             end_zxid = intact[-1].zxid if intact else start
             last_zxid = max(last_zxid, end_zxid)
             if start == starts[-1] and size_bytes < len(data):
-                self._note_cut(path, end_zxid, data[size_bytes:])
+                self._log_truncation(path, end_zxid, data[size_bytes:])
             if start == starts[-1] and end_zxid == last_zxid:
                 self._continue(start, size_bytes, last_zxid)
                 return proposals
@@ -88,7 +88,7 @@ class ZabLog:
         self._continue(last_zxid, 0, last_zxid)
         return proposals
 
-    def _note_cut(self, path: Path, end_zxid: int, tail: bytes) -> None:
+    def _log_truncation(self, path: Path, end_zxid: int, tail: bytes) -> None:
         if is_unfinished(tail):
             log.info("%s has an incomplete write after transaction %#x: truncating %d bytes", path, end_zxid, len(tail))
             return
