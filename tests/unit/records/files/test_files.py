@@ -135,7 +135,7 @@ def test_plain_data(tmp_path, name, content, options, key, value):
     ("name", "content", "reason"),
     [
         ("a.jsonl", '{"value": 1}\n\n{"value": "cut', "line 3"),
-        ("a.jsonl", '{"value": 1}\n{"valeu": 1}', "Line 2.*no field"),
+        ("a.jsonl", '{"value": 1}\n{"valeu": 1}', "Line 2.*no “value” field"),
         ("a.jsonl", '{"value": "!", "value_encoding": "base64"}', "not valid base64"),
         ("a.jsonl", '{"value": "\\ud800"}', "surrogate"),
         ("a.jsonl", '{"value": 1, "headers": 5}', "headers as JSON"),
