@@ -1242,8 +1242,8 @@
       <translation>환경 변수 파일({path})이 없습니다.</translation>
     </message>
     <message>
-      <source>{name} is not set, so an empty string is used.</source>
-      <translation>{name} 변수가 설정되지 않아 빈 문자열을 사용합니다.</translation>
+      <source>{name} is not set in the environment or in .env, so an empty string is used.</source>
+      <translation>{name} 변수가 환경 변수나 .env에 설정되지 않아 빈 문자열을 사용합니다.</translation>
     </message>
   </context>
   <context>

@@ -167,6 +167,9 @@ def _first_broker(project: Project, nodes: Sequence[Member], service_name: str |
 
 
 def _is_enabled(service: Service, profiles: set[str]) -> bool:
+    if service.name.startswith("x-") and not service.ports:
+        # An extension field, which holds the settings that other services share through a YAML anchor.
+        return False
     return service.replicas != "0" and (not service.profiles or bool(profiles & {"*", *service.profiles}) or "" in service.profiles)
 
 

@@ -137,6 +137,13 @@ def test_one_cluster_is_selected_and_tools_are_not_brokers() -> None:
     assert (options.nodes, options.topics) == ((NodeOptions(1, BOTH, {"PLAINTEXT": 7001}),), (NewTopic("w"),))
 
 
+def test_a_template_among_the_services_is_not_a_broker():
+    shared = {"process_roles": "broker,controller", "controller_quorum_voters": "1@localhost:9093"}
+    template = {"image": broker()["image"], "environment": broker(**shared)["environment"]}
+    options = planned(**{"x-kafka-common": template, "kafka": broker("7000:9092", **shared)}).options
+    assert options.nodes == (NodeOptions(1, BOTH, {"PLAINTEXT": 7000}),)
+
+
 def test_topics_are_read_from_variables_and_commands_that_never_run() -> None:
     script = """touch ran
     # kafka-topics --create --topic commented
