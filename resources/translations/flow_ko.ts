@@ -160,8 +160,8 @@
       <translation>팔로워 없음</translation>
     </message>
     <message>
-      <source>to {nodes}</source>
-      <translation>{nodes}에</translation>
+      <source>now on {nodes}</source>
+      <translation>현재 {nodes}에 저장됨</translation>
     </message>
     <message>
       <source>entire ISR · {time}</source>

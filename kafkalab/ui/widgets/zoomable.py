@@ -21,12 +21,13 @@ class ZoomablePicture(ScrolledPicture):
 
     def __init__(self, model: ClusterModel, name: str) -> None:
         super().__init__(model, name)
+        self.fitted_min = FITTED_MIN
         self._zoom: float | None = None
         self._dragged_from: QPointF | None = None
 
     def scale_for(self, content_width: float) -> float:
         """Return the scale that the user chose, or else the scale that fits the content to the view's width."""
-        return self._zoom or min(max(self.width() / max(content_width, 1), FITTED_MIN), 1.0)
+        return self._zoom or min(max(self.width() / max(content_width, 1), self.fitted_min), 1.0)
 
     def fit(self) -> None:
         """Discard the scale that the user chose."""

@@ -7,8 +7,8 @@ from functools import partial
 from time import perf_counter
 from typing import Final
 
-from PySide6.QtCore import QRect, QRectF, QSizeF
-from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPixmap, QRegion, QResizeEvent, QShowEvent
+from PySide6.QtCore import QRect, QRectF, QSizeF, Qt
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPixmap, QRegion, QResizeEvent, QShowEvent
 
 from kafkalab.ui.features.flow.painting import paint
 from kafkalab.ui.features.flow.shapes import Box, Drawing, Figure
@@ -125,6 +125,10 @@ class Canvas(ZoomablePicture):
             in_place = self.regions.at(before.rect.center())
             if self._focus is None or (in_place is not None and (in_place.link, in_place.action) == (before.link, before.action)):
                 self._focus = in_place
+            # A node in a cycle is drawn twice, and only the description distinguishes the two copies.
+            if self._focus is not None and self._focus.name != before.name:
+                copies = (region for region in self.regions if (region.link, region.name) == (before.link, before.name))
+                self._focus = next((region for region in copies if region.action == self._focus.action), self._focus)
 
     def _rings(self) -> tuple[QRectF | None, QRectF | None]:
         """Return the areas of the hovered button and of the target that has keyboard focus."""
@@ -146,6 +150,12 @@ class Canvas(ZoomablePicture):
     def radius_of(self, button: QRectF) -> float:
         """Return the corner radius of a hovered button's outline."""
         return tokens.RADIUS_CHIP
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        if event.reason() in (Qt.FocusReason.TabFocusReason, Qt.FocusReason.BacktabFocusReason):
+            self._uses_keyboard = True
+            self._focus = self._focus or self.regions.next_to(None, 0, 0)
+        super().focusInEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         self._uses_keyboard = True

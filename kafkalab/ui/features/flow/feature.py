@@ -24,6 +24,8 @@ def install(context: WindowContext) -> None:
             "flow.show",
             tr("Show in Flow"),
             lambda: show_flow(context, context.topic),
+            menu="Topic",
+            order=10,
             on=list(TOPIC_KINDS),
             only_shows=True,
             in_palette=False,

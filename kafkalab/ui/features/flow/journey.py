@@ -140,7 +140,8 @@ class JourneyBuilder:
         )
         if not copies:
             return Step(step.title, False, (tr("not yet") if len(partition.replicas) > 1 else tr("no followers"),))
-        details = [tr("to {nodes}").format(nodes=party_list(copies, self._cluster.node_name))]
+        # These brokers have the record now. A follower that was out of the ISR may have received it long after the acknowledgment.
+        details = [tr("now on {nodes}").format(nodes=party_list(copies, self._cluster.node_name))]
         is_done = offset < partition.high_watermark
         if is_done and write is not None and write.acks < 0 and write.acknowledged_ms and write.completed_ms:
             details.append(tr("entire ISR · {time}").format(time=self._elapsed(write.completed_ms)))

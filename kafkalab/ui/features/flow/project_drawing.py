@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from itertools import filterfalse, pairwise
 from math import copysign
 from typing import Final
 
@@ -36,6 +37,8 @@ NODE_WIDTH_MIN, NODE_WIDTH_MAX = 150, 330
 GUTTER_MIN, GUTTER_MAX = 84, 320
 LABELED_EDGES_MAX: Final = 40
 """If a graph has more edges than this, labels are shown only on the highlighted node's edges and on edges that have a problem."""
+LABEL_CLEARANCE: Final = 14
+"""The minimum vertical distance from the center of a label to the arrow of another edge."""
 FADED: Final = 0.25
 _LABEL_POSITIONS: Final = (0.5, 0.62, 0.38, 0.72, 0.28)
 
@@ -54,6 +57,7 @@ class ProjectDrawing:
         self._leaving = Counter(chain[0] for chain in placement.chains.values())
         self._arriving = Counter(chain[1] for chain in placement.chains.values())
         self._labels: list[Box] = []
+        self._lit_curves: defaultdict[float, list[tuple[EdgeId, Arrow]]] = defaultdict(list)  # keyed by the x coordinate of their start
         self.boxes = self._connected_boxes(width)
         self.boxes |= self._unconnected_boxes(width)
         right = max((box.right for box in self.boxes.values()), default=0)
@@ -131,6 +135,9 @@ class ProjectDrawing:
                 # Use one-pixel lines in a large graph, because Qt draws them many times faster than thicker lines.
                 arrow = arrow._replace(thickness=1.0)
             self.drawing.connect(edge, arrow if edge in self._lit_edges else arrow._replace(opacity=FADED))
+            if edge in self._lit_edges and len(self._lit_edges) <= LABELED_EDGES_MAX:
+                for start, end in pairwise(points):
+                    self._lit_curves[start[0]].append((edge, Arrow((start, end), arrow.color)))
 
     def _add_label(self, edge: EdgeId) -> None:
         traffic, arrow, is_troubled = self._graph.edges[edge], self.drawing.arrows[edge], self._has_problem(edge)
@@ -149,7 +156,15 @@ class ProjectDrawing:
         # If there is a lot of space between two columns, move the label to the side where the arrows are farther apart.
         is_wide = arrow.points[1][0] - arrow.points[0][0] > 2 * GUTTER_MIN
         preferred = 0.5 + copysign(0.35, crowding) if is_wide and abs(crowding) > 1 else 0.5
-        for share in (preferred, *_LABEL_POSITIONS):
+        others = [curve for other, curve in self._lit_curves[arrow.points[0][0]] if other != edge]
+
+        def covers_another_arrow(share: float) -> bool:
+            y = first_segment.point_at(share)[1]
+            return any(abs(curve.point_at(share)[1] - y) < LABEL_CLEARANCE for curve in others)
+
+        # A label on top of several arrows could belong to any of them. Use such a position only for a label that must not be omitted.
+        shares = sorted((preferred, *_LABEL_POSITIONS), key=covers_another_arrow)
+        for share in shares if is_troubled or self._pointed in edge else filterfalse(covers_another_arrow, shares):
             x, y = first_segment.point_at(share)
             panel, label = pill((round(x), round(y)), text, arrow.color, self._measure)
             if not any(panel.box.overlaps(other) for other in self._labels):
@@ -179,4 +194,6 @@ class ProjectDrawing:
         link = node.link or Link(LinkKind(key.kind), key.name)
         action = NoticeAction(node.title, OPEN, link, key) if key.kind == "topic" or node.members else None
         description = "\n".join(filter(None, (node.title if node.members else key.name, node.detail, node.warning)))
+        if slot.is_repeat:
+            description += "\n" + tr("continued")
         self.drawing.targets.append(Target(box, link, description, action))

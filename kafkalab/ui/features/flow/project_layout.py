@@ -6,7 +6,7 @@ copy. An edge that spans several columns gets a waypoint in each intermediate co
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Final, NamedTuple
@@ -82,7 +82,10 @@ def place(graph: ProjectGraph, previous: Placement) -> Placement:
 
 
 def _back_edges(edges: list[EdgeId]) -> set[EdgeId]:
-    """Return the back edges of a depth-first search that starts at the graph's sources."""
+    """Return the back edges of a depth-first search that starts at the graph's sources.
+
+    A cycle without a source starts at the application that most resembles one, such as the orchestrator of a saga.
+    """
     successors: defaultdict[NodeId, list[NodeId]] = defaultdict(list)
     for start, end in edges:
         successors[start].append(end)
@@ -98,8 +101,8 @@ def _back_edges(edges: list[EdgeId]) -> set[EdgeId]:
                 closers.add((node, successor))
         is_on_path[node] = False
 
-    targets = {end for _, end in edges}
-    for node in sorted(successors, key=lambda node: node in targets):
+    inputs = Counter(end for _, end in edges)
+    for node in sorted(successors, key=lambda node: (node in inputs, node.kind == "topic", inputs[node] - len(successors[node]))):
         if node not in is_on_path:
             visit(node)
     return closers

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Final, Literal, NamedTuple
 
 from kafkalab.engine.telemetry.findings import Finding
+from kafkalab.ui.features.flow.topic_clients import USER
 from kafkalab.ui.language import tr, tr_message, trn
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.applications import Application
@@ -140,6 +141,8 @@ def project_graph(cluster: ClusterModel, connectors: Mapping[str, ConnectorSign]
     # On an external cluster, show groups instead of applications. Clients there can be identified only by client id, which unrelated
     # applications often share.
     applications = [] if cluster.attachment else list(cluster.applications.values())
+    # Leave out the form that sends single records. Each send would otherwise add a node and rearrange the graph.
+    applications = [application for application in applications if application.name != USER]
     for application in applications:
         _add_application(graph, cluster, application, topics, [finding for finding in warnings if finding.application == application.name])
     for group_id in sorted(cluster.groups.keys() - {group_id for application in applications for group_id in application.groups}):

@@ -19,6 +19,7 @@ from kafkalab.ui.model.core.changes import ChangeSet, Part
 from kafkalab.ui.model.core.links import LinkKind
 from kafkalab.ui.model.diagnoses.notice import NoticeAction
 from kafkalab.ui.shell.context import WindowContext
+from kafkalab.ui.widgets.zoomable import FITTED_MIN, SCALE_MIN
 
 REFRESH_MS: Final = 1_000
 """The update interval for rates and lag."""
@@ -55,18 +56,22 @@ class ProjectView(Canvas):
 
     def set_filter(self, text: str) -> None:
         self.filter_text, self.opened_bundle = text, None
-        self.fit()
+        self._rearrange(FITTED_MIN)
 
     def open_bundle(self, bundle: ProjectNode | None) -> None:
         self.opened_bundle = bundle
-        self.fit()
+        self._rearrange(FITTED_MIN)
 
     def toggle_idle(self) -> None:
         self.shows_idle = not self.shows_idle
-        self.fit()
+        self._rearrange(FITTED_MIN)
 
     def fit(self) -> None:
-        """Arrange the graph from scratch, and fit it to the view."""
+        """Arrange the graph from scratch and show all of it, even if its text becomes small."""
+        self._rearrange(SCALE_MIN)
+
+    def _rearrange(self, scale_min: float) -> None:
+        self.fitted_min = scale_min
         self._placement, self._drawn = Placement(), None
         self.refresh()
         super().fit()

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QPushButton, QWidget
 
 from kafkalab.ui.bridge.jobs import Job
@@ -42,7 +43,6 @@ class SendForm(QWidget):
         form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         for name, field in ((tr("Key"), self.key), (tr("Value"), self.value)):
             field.setAccessibleName(name)
-            field.returnPressed.connect(self.send)
             form.addRow(label(str(name), "small"), field)
         form.addRow(self.button)
 
@@ -58,6 +58,13 @@ class SendForm(QWidget):
         """Disable the form if ``reason`` is set. ``reason`` explains why commands cannot run at the moment."""
         self.setEnabled(not reason)
         self.setToolTip(visible_lines(reason))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        # Only Escape may reach the diagram. Return would also press the diagram's focused button, which can be Kill.
+        if event.key() == Qt.Key.Key_Escape:
+            event.ignore()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self.send()
 
     def send(self) -> None:
         from kafkalab.client.client import KafkaClient

@@ -152,9 +152,15 @@ def _broker(cluster: ClusterModel, node_id: int, rows: list[ReplicaRow]) -> Brok
         command = "restart"
     else:
         command = "resume" if node.state is NodeState.PAUSED else "kill"
-    cut_from = frozenset(link.other(node_id) for link in cluster.faults.of(node_id) if link.is_cut)
-    sign = _LINK_CUT if cut_from and node.state is NodeState.IN_SERVICE else NODE_SIGNS[node.state]
+    cut_from = _cut_from(cluster, node_id)
+    # If another node is isolated, mark only that node, and not each node that it cannot reach.
+    is_cut_off = any(other == CLIENTS or len(_cut_from(cluster, other)) <= len(cut_from) for other in cut_from)
+    sign = _LINK_CUT if is_cut_off and node.state is NodeState.IN_SERVICE else NODE_SIGNS[node.state]
     return Broker(node_id, node.title, node.address, sign, command, node.is_down, cut_from, tuple(rows))
+
+
+def _cut_from(cluster: ClusterModel, node_id: int) -> frozenset[int]:
+    return frozenset(link.other(node_id) for link in cluster.faults.of(node_id) if link.is_cut)
 
 
 def _status(cluster: ClusterModel, partition: Partition, replica: Replica) -> tuple[str, Tone]:

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import numpy as np
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QEvent, Qt
+from PySide6.QtGui import QFocusEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
@@ -22,12 +23,14 @@ from kafkalab.ui.main_window import MainWindow
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.changes import ChangeSet, Part
+from kafkalab.ui.model.core.links import Link
 from kafkalab.ui.model.core.states import Tone
 from kafkalab.ui.model.state.programs import READ_IDLE_MS
+from kafkalab.ui.shell.frame.context_menus import context_menu
 from kafkalab.ui.shell.parts.stage import CLUSTER
 from kafkalab.ui.shell.services.flow import show_flow
 from kafkalab.ui.widgets.pictures import write_picture
-from tests.support.window.flow_samples import add_large_project, click_on, rough_width, texts_of
+from tests.support.window.flow_samples import add_application, add_large_project, click_on, rough_width, texts_of
 from tests.support.window.pictures import flow_of
 from tests.support.window.rewinding import feed, hand_fed_window
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
@@ -221,3 +224,46 @@ def test_opening_bundles_leads_to_a_topic(window: MainWindow) -> None:
     for description in ("checkout.*", "checkout.event-0.v1 – ", "com.example.shop.checkout.event-0.v1"):
         click_on(tab.project_page.view, description)
     assert tab.topic == "com.example.shop.checkout.event-0.v1"
+
+
+def test_return_in_the_send_form_does_not_press_the_focused_button(window, monkeypatch):
+    view, sent, pressed = flow_of(window).topic_page.view, [], []
+    monkeypatch.setattr(view.form, "send", lambda: sent.append(True))
+    monkeypatch.setattr(view, "_act", pressed.append)
+    click_on(view, f"{view.source.scene.brokers[0].title}: Kill")
+    assert len(pressed) == 1
+    for widget in (view.form.value, view.form.button):
+        QTest.keyClick(widget, Qt.Key.Key_Return)
+    assert (len(sent), len(pressed)) == (2, 1)
+
+
+def test_fit_shows_the_whole_graph(window):
+    for step in range(4):
+        add_application(window.cluster, f"step-{step}", [f"stage-{step}"], [f"stage-{step + 1}"])
+    flow_of(window).show_topic("")
+    view = flow_of(window).project_page.view
+    view.grab()
+    assert not all(view.rect().contains(region.rect.toRect()) for region in view.regions)
+    QTest.keyClick(view, Qt.Key.Key_0)
+    view.grab()
+    assert all(view.rect().contains(region.rect.toRect()) for region in view.regions)
+
+
+def test_tabbing_into_the_diagram_shows_the_focus(window):
+    view = flow_of(window).topic_page.view
+    view.grab()
+    QApplication.sendEvent(view, QFocusEvent(QEvent.Type.FocusIn, Qt.FocusReason.TabFocusReason))
+    assert view.focused_region() is not None
+
+
+def test_the_menu_of_the_displayed_topic_offers_flow(window):
+    window.context.show_link(Link.topic("orders"))
+    assert "Show in Flow" in [action.text() for action in context_menu(window.context, Link.topic("orders")).actions()]
+
+
+def test_only_the_isolated_broker_is_marked(window, cluster):
+    cluster.isolate(2)
+    feed(window, cluster, 250, 250)
+    view = flow_of(window).topic_page.view
+    view.refresh()
+    assert [broker.sign.word for broker in view.source.scene.brokers] == ["online", "link cut", "online"]

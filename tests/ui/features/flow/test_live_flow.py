@@ -98,7 +98,7 @@ def test_a_sent_record_is_followed_to_its_commit(live: LiveWindow) -> None:
         expected = [
             "by you",
             f"on broker {leader} · T",
-            f"to brokers {followers}; entire ISR · T",
+            f"now on brokers {followers}; entire ISR · T",
             "acks=all · T",
             "by billing-1 · T",
         ]

@@ -13,7 +13,7 @@ from kafkalab.ui.features.flow.bundling import bundled
 from kafkalab.ui.features.flow.project_drawing import ProjectDrawing
 from kafkalab.ui.features.flow.project_layout import Placement, place
 from kafkalab.ui.features.flow.project_scene import NodeId, project_graph
-from kafkalab.ui.features.flow.shapes import Box
+from kafkalab.ui.features.flow.shapes import Box, Text
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.attachment import Attachment
 from kafkalab.ui.model.core.entities import Group, GroupPartition
@@ -134,3 +134,35 @@ def test_a_graph_that_grows_one_node_at_a_time_is_eventually_rearranged(shop: Cl
         add_application(shop, f"audit-{number}", ["orders"])
         placement = place(project_graph(shop), placement)
     assert placement.centers == place(project_graph(shop), Placement()).centers
+
+
+@pytest.fixture
+def saga():
+    model, steps = ClusterModel(), ("inventory", "payment", "validation")
+    add_application(model, "orchestrator", ["replies"], [f"{step}-{outcome}" for step in steps for outcome in ("success", "fail")])
+    for step in steps:
+        add_application(model, step, [f"{step}-success", f"{step}-fail"], ["replies"])
+    return model
+
+
+def test_a_saga_starts_at_its_orchestrator(saga):
+    columns = place(project_graph(saga), Placement()).columns
+    assert [slot.node.name for slot, column in columns.items() if column == 0] == ["orchestrator"]
+    assert [slot.node.name for slot in columns if slot.is_repeat] == ["orchestrator"]
+
+
+def test_a_record_sent_from_the_app_does_not_change_the_graph(saga):
+    before = project_graph(saga)
+    add_application(saga, "your-producer", writes=["payment-success"])
+    assert project_graph(saga) == before
+
+
+def test_a_label_does_not_cover_the_arrow_of_another_edge(saga):
+    graph = project_graph(saga)
+    drawing = ProjectDrawing(graph, place(graph, Placement()), 900, None, rough_width).drawing
+    labels = [figure.box for figure in drawing.figures if isinstance(figure, Text) and figure.text.endswith("/s")]
+    assert labels
+    for box in labels:
+        center = Box(box.x + box.width / 2 - 1, box.middle - 8, 2, 16)
+        curves = ([arrow.point_at(step / 500) for step in range(501)] for arrow in drawing.arrows.values())
+        assert sum(any(center.overlaps(Box(x, y, 0.1, 0.1)) for x, y in points) for points in curves) == 1
