@@ -70,7 +70,7 @@ def test_a_draft_is_checked_against_every_version_that_the_level_requires(live):
     show_subject(live, "drafts")
     live.trigger("schemas.check")
     with closing(live.window.findChild(DraftDialog)) as dialog:
-        live.wait(lambda: "rejects" in dialog.status.text())
+        live.wait(lambda: "is not allowed" in dialog.status.text())
         verdict = dialog.view.verdicts[Direction.FORWARD]
         assert "version 1" in verdict.summary.text() and verdict.problems.toPlainText().startswith("Order.note")
         for text in ("", "{", "[" * 5_000):
@@ -78,7 +78,7 @@ def test_a_draft_is_checked_against_every_version_that_the_level_requires(live):
             live.wait(lambda: not dialog.status.text())
             assert dialog.view.failure.isVisible() and not verdict.isVisible()
         dialog.editor.setPlainText(record(amount="int", note="string", extra="int")["schema"])
-        live.wait(lambda: "allows" in dialog.status.text())
+        live.wait(lambda: "is allowed" in dialog.status.text())
     assert calls.ok("GET /subjects/drafts/versions") == [1, 2]
 
 
@@ -105,7 +105,7 @@ def test_versions_and_drafts_use_references(live, schema_type, shared, template,
     assert "size" in view.verdicts[Direction.BACKWARD].problems.toPlainText() and len(changes(view)) == 2
     live.trigger("schemas.check")
     with closing(live.window.findChild(DraftDialog)) as dialog:
-        live.wait(lambda: "allows" in dialog.status.text())
+        live.wait(lambda: "is allowed" in dialog.status.text())
         assert not changes(dialog.view)
 
 

@@ -135,7 +135,7 @@ def test_plain_data(tmp_path, name, content, options, key, value):
     ("name", "content", "reason"),
     [
         ("a.jsonl", '{"value": 1}\n\n{"value": "cut', "line 3"),
-        ("a.jsonl", '{"value": 1}\n{"valeu": 1}', "Line 2.*no field"),
+        ("a.jsonl", '{"value": 1}\n{"valeu": 1}', "Line 2.*no “value” field"),
         ("a.jsonl", '{"value": "!", "value_encoding": "base64"}', "not valid base64"),
         ("a.jsonl", '{"value": "\\ud800"}', "surrogate"),
         ("a.jsonl", '{"value": 1, "headers": 5}', "headers as JSON"),
@@ -148,7 +148,7 @@ def test_plain_data(tmp_path, name, content, options, key, value):
         ("a.csv", b"key,value\na,caf\xe9\n", "Choose the encoding"),
         ("a.csv", "key,value\n", "no records"),
         ("a.csv", "", "no records"),
-        pytest.param("a.csv", gzip.compress(b"key,value"), "Unpack", id="gzip"),
+        pytest.param("a.csv", gzip.compress(b"key,value"), "Extract it", id="gzip"),
         ("a.jsonl.0a1b2c.part", '{"value": 1}', "is incomplete"),
         ("missing.csv", None, "does not exist"),
     ],

@@ -85,7 +85,7 @@ def test_a_guess_raises_a_warning_until_the_user_chooses(checked, name, content,
 def test_the_first_entry_does_not_decide_the_layout(checked):
     survey = checked("a.jsonl", '{"value": "a", "timestamp": 1772366400000}\n' + RECORD)
     assert (pairs(survey), survey.doubts) == ([(None, "a"), ("k", "v")], [])
-    with pytest.raises(FormatError, match=r"Line 1.*no field"):
+    with pytest.raises(FormatError, match=r"Line 1.*no “value” field"):
         checked("a.jsonl", '{"kye": "k", "valeu": "v"}\n' + RECORD * 2)
 
 
