@@ -216,7 +216,7 @@
       <translation>{what}: 리더 없음</translation>
     </message>
     <message>
-      <source>{what}: the leader is {leader}</source>
+      <source>{what}: {leader} is the leader</source>
       <translation>{what}: 리더는 {leader}</translation>
     </message>
     <message>

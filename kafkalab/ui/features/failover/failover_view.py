@@ -474,7 +474,7 @@ class FailoverView(TimeView):
         state = (
             tr("{what}: no leader").format(what=what)
             if band.is_gap
-            else tr("{what}: the leader is {leader}").format(what=what, leader=leader)
+            else tr("{what}: {leader} is the leader").format(what=what, leader=leader)
         )
 
         def tip() -> str:

@@ -78,7 +78,7 @@ def test_a_band_is_hatched_where_writes_waited(qtbot: QtBot) -> None:
     waits = [region for region in view.regions if region.name == "orders-0: replication stalled"]
     assert len(waits) == 1 and waits[0].tip is not None
     assert "in the ISR but not fetching: broker 2" in waits[0].tip()
-    (band,) = (region for region in view.regions if region.name == "orders-0: Broker 1 leads")
+    (band,) = (region for region in view.regions if region.name == "orders-0: Broker 1 is the leader")
     picture = view.grab().toImage()
     y = int(band.rect.top()) + 2
     led, waited = (picture.pixelColor(int(x), y) for x in (waits[0].rect.left() - 5, waits[0].rect.left() + 5))
@@ -175,7 +175,7 @@ def test_the_quorum_has_its_row(qtbot: QtBot) -> None:
     cluster.run(model, 1_000)
     view = shown(qtbot, FailoverView(model))
     quorum = [region.name for region in view.regions if region.link.kind is LinkKind.QUORUM]
-    assert "the quorum: no leader" in quorum and "the quorum: Controller 101 leads" in quorum
+    assert "the quorum: no leader" in quorum and "the quorum: Controller 101 is the leader" in quorum
 
 
 def test_the_latest_trouble_is_scrolled_into_view(qtbot: QtBot) -> None:

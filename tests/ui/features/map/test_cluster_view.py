@@ -249,7 +249,7 @@ def test_the_facts_of_the_cluster_view_are_a_table(qtbot: QtBot) -> None:
     view = shown(qtbot, ClusterView(model))
     headings, rows = view.facts()
     assert len(headings) == 4 and all(len(row) == 4 for row in rows)
-    assert ["broker 2", "killed", "127.0.0.1:9093", "leads 0 of 9"] in rows
+    assert ["broker 2", "killed", "127.0.0.1:9093", "leader for 0 of 9 partitions"] in rows
     assert any(row[0] == "orders-1 on broker 2" and row[1] == "offline" for row in rows)
     assert any("broker 2 (disconnected)" in row[3] for row in rows)
 
