@@ -148,7 +148,7 @@ def test_plain_data(tmp_path, name, content, options, key, value):
         ("a.csv", b"key,value\na,caf\xe9\n", "Choose the encoding"),
         ("a.csv", "key,value\n", "no records"),
         ("a.csv", "", "no records"),
-        pytest.param("a.csv", gzip.compress(b"key,value"), "Unpack", id="gzip"),
+        pytest.param("a.csv", gzip.compress(b"key,value"), "Extract it", id="gzip"),
         ("a.jsonl.0a1b2c.part", '{"value": 1}', "is incomplete"),
         ("missing.csv", None, "does not exist"),
     ],
