@@ -522,7 +522,7 @@
   <context>
     <name>kafkalab/ui/features/flow/topic_scene.py</name>
     <message>
-      <source>link cut</source>
+      <source>link down</source>
       <translation>링크 끊김</translation>
     </message>
     <message>

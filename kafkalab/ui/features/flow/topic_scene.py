@@ -20,7 +20,7 @@ CELLS: Final = 5
 EXPANDED_PARTITIONS_MAX: Final = 6
 """If a topic has more partitions than this, followers do not get their own rows. They appear as small badges in the leader's row."""
 PARTITIONS_MAX: Final = 48
-_LINK_CUT: Final = Sign("▲", translatable("link cut"), Tone.WARN)
+_LINK_CUT: Final = Sign("▲", translatable("link down"), Tone.WARN)
 
 FindRecord = Callable[[Partition, Replica, int], RecordCell | None]
 

@@ -266,4 +266,4 @@ def test_only_the_isolated_broker_is_marked(window, cluster):
     feed(window, cluster, 250, 250)
     view = flow_of(window).topic_page.view
     view.refresh()
-    assert [broker.sign.word for broker in view.source.scene.brokers] == ["online", "link cut", "online"]
+    assert [broker.sign.word for broker in view.source.scene.brokers] == ["online", "link down", "online"]
