@@ -2379,7 +2379,7 @@
       <translation>{node}의 선출은 기록되지 않았습니다.</translation>
     </message>
     <message>
-      <source>{node} became the leader without the records starting at offset {offset}</source>
+      <source>{node} became the leader but was missing the records from offset {offset}</source>
       <translation>{node}이(가) 오프셋 {offset}부터의 레코드 없이 리더가 됨</translation>
     </message>
     <message>

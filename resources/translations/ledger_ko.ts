@@ -45,11 +45,11 @@
       <translation>캡처된 요청에 이 레코드가 없습니다. 캡처가 꺼져 있었거나, 이미 버렸거나, 헤더만 보관했습니다.</translation>
     </message>
     <message>
-      <source>{shown} of {total} lost records, from the captured requests</source>
+      <source>{shown} of {total} lost records, recovered from captured requests</source>
       <translation>캡처된 요청에서 찾은 유실 레코드 {total}개 중 {shown}개</translation>
     </message>
     <message numerus="yes">
-      <source>{n} lost records, from the captured requests</source>
+      <source>{n} lost records, recovered from captured requests</source>
       <translation>
         <numerusform>캡처된 요청에서 찾은 유실 레코드 {n}개</numerusform>
       </translation>

@@ -182,7 +182,7 @@
       <translation>더 가져올 레코드 없음</translation>
     </message>
     <message>
-      <source>Read, not committed</source>
+      <source>Consumed but uncommitted</source>
       <translation>읽었으나 커밋 전</translation>
     </message>
     <message>

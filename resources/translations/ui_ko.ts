@@ -5113,7 +5113,7 @@
   <context>
     <name>kafkalab/ui/widgets/row_table.py</name>
     <message>
-      <source>Shows rows that contain all these words. Also supports !word, column:part, column=text, column!=text and column&gt;1.5k</source>
+      <source>Shows rows that contain all these words. Use !word to exclude rows, or filter a column with column:substring, column=text, column!=text or column&gt;1.5k</source>
       <translation>모든 단어가 들어 있는 행을 표시합니다. 그 밖에: !단어, 열:일부, 열=텍스트, 열!=텍스트, 열&gt;1.5k</translation>
     </message>
     <message>

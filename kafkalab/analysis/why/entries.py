@@ -118,7 +118,7 @@ class _EntryChainBuilder:
         # Order this step after the election. The broker may apply the election result before the controller has timestamped the election
         # event.
         began = new._replace(at_ms=max([new.at_ms, *(election.at_ms for election in elections)]))
-        text = say.tr("{node} became the leader without the records starting at offset {offset}")
+        text = say.tr("{node} became the leader but was missing the records from offset {offset}")
         self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
         if new.node_id != old.node_id:
             self._trace_truncation(max(began.at_ms, self._last_ms))

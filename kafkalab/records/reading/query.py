@@ -46,7 +46,7 @@ class Status:
     tail_rows: int = 0
     passed: int = 0
     total: int = 0
-    """The total number of offsets to scan. ``passed``, ``left_out``, ``compacted`` and ``deleted`` also count offsets."""
+    """The total number of offsets to scan. ``passed``, ``left_out``, ``compacted`` and ``deleted`` are also measured in offsets."""
     left_out: int = 0
     compacted: int = 0
     deleted: int = 0

@@ -230,7 +230,10 @@ class RowTable(QTableView):
 
     def make_filter_field(self) -> QLineEdit:
         """Create a field that filters the rows of a :class:`SortedTable`. The caller adds it to a layout."""
-        tip = tr("Shows rows that contain all these words. Also supports !word, column:part, column=text, column!=text and column>1.5k")
+        tip = tr(
+            "Shows rows that contain all these words. Use !word to exclude rows, or filter a column with column:substring, column=text, "
+            "column!=text or column>1.5k"
+        )
         self.filter_field = FilterField(self, tip)
         self.filter_field.setFixedWidth(FILTER_WIDTH)
         self.filter_field.textChanged.connect(self._filter)

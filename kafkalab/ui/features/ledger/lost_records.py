@@ -86,9 +86,11 @@ class LostRecords(QWidget):
                 "buffer, or only their headers were captured."
             )
         elif len(records) < entry.records:
-            text = tr("{shown} of {total} lost records, from the captured requests").format(
+            text = tr("{shown} of {total} lost records, recovered from captured requests").format(
                 shown=format_count(len(records)), total=format_count(entry.records)
             )
         else:
-            text = trn("{n} lost record, from the captured request", "{n} lost records, from the captured requests", len(records))
+            text = trn(
+                "{n} lost record, recovered from a captured request", "{n} lost records, recovered from captured requests", len(records)
+            )
         self.caption.set_text(text)

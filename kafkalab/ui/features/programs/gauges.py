@@ -69,7 +69,7 @@ def gauges_of(program: ProgramStatus) -> list[Gauge]:
         remaining = tr("{count} left to fetch").format(count=format_count(report.lag)) if report.lag else tr("nothing left to fetch")
         # The lag is unknown until the consumer has a position in one of its partitions.
         behind = remaining if any(partition.lag >= 0 for partition in report.partitions) else ""
-        middle = Gauge(tr("Read, not committed"), format_count(report.uncommitted), behind, [sample.uncommitted for sample in history])
+        middle = Gauge(tr("Consumed but uncommitted"), format_count(report.uncommitted), behind, [sample.uncommitted for sample in history])
     if throttle_ms := max((sample.throttle_ms for sample in history), default=0):
         timing = tr("throttled by up to {time}").format(time=format_ms(throttle_ms))
     else:

@@ -15,4 +15,4 @@ def test_a_consumer_shows_its_lag_only_when_it_is_known(lag: int, caption: str) 
     report = ProgramReport(partitions=(PartitionReport(0, leader=1, done=0, lag=lag),))
     status = ProgramStatus(ProgramSpec("billing", "consumer", "orders"), ProgramState.RUNNING, "", report, (report,))
     captions = {gauge.title: gauge.detail for gauge in gauges_of(status)}
-    assert captions["Read, not committed"] == caption
+    assert captions["Consumed but uncommitted"] == caption
