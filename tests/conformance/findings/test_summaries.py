@@ -289,7 +289,7 @@ def test_a_crash_after_the_first_batch_is_not_blamed_on_commits(lab, patients, t
 def test_a_large_minimum_fetch_size_delays_records(patients):
     write(patients, ORDERS)
     consume(patients, 5, commit=5, fetch_min_bytes=10_000, fetch_wait_max_ms=1_000)
-    assert "10,000 bytes (fetch.min.bytes)" in only_finding(patients, "slow-fetch").text
+    assert "10,000 bytes are available (fetch.min.bytes)" in only_finding(patients, "slow-fetch").text
 
 
 @pytest.mark.parametrize(("age_s", "kinds"), [(0, {"slow-send"}), (3_600, set())])

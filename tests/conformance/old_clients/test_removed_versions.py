@@ -55,7 +55,7 @@ def test_topics_are_managed_with_version_0(client: RawClient, topic: str) -> Non
     new = {"name": name, "num_partitions": 1, "replication_factor": 1, "configs": [{"name": "retention.ms", "value": "5"}]}
     assert client.ask(ApiKey.CREATE_TOPICS, 0, {"topics": [new]}).topics[0].error_code == 0
     body = {"resources": [{"resource_type": 2, "resource_name": name, "configuration_keys": ["retention.ms", "cleanup.policy"]}]}
-    configs = wait_for(lambda: client.ask(ApiKey.DESCRIBE_CONFIGS, 0, body).results[0].configs, "the topic")
+    configs = wait_for(lambda: client.ask(ApiKey.DESCRIBE_CONFIGS, 0, body).results[0].configs or None, "the topic")
     assert {config.name: (config.value, config.is_default) for config in configs} == {
         "retention.ms": ("5", False),
         "cleanup.policy": ("delete", False),

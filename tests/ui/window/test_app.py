@@ -34,7 +34,7 @@ def test_environment_variables_set_cluster_location_and_size(tmp_path: Path, cap
     assert (folder_of(said), said.port, said.brokers, said.controllers) == (tmp_path, 0, 1, 3)
     assert read_options("app", {**NOTHING_GIVEN, "brokers": 2}, {"KAFKALAB_BROKERS": "1"}).brokers == 2, "an option wins"
     for environment, told in (
-        ({"KAFKALAB_PORT": "many"}, "KAFKALAB_PORT was 'many'"),
+        ({"KAFKALAB_PORT": "many"}, "KAFKALAB_PORT must be a number, not 'many'"),
         ({"KAFKALAB_BROKERS": "0"}, "The number of brokers must be from 1 to 99, not 0"),
     ):
         with pytest.raises(typer.Exit):

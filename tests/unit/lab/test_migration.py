@@ -168,7 +168,7 @@ def test_a_migration_reports_blockers_and_resumes(tmp_path: Path) -> None:
         lab.kill(101)
         lab.roll_back_migration()
         lab.kill(201)
-        with pytest.raises(HostError, match="0 of 1 ZooKeeper nodes remaining"):
+        with pytest.raises(HostError, match="0 of 1 ZooKeeper nodes are still available"):
             lab.migrate_to_kraft()
         lab.restart(201)
         lab.kill(2)

@@ -144,7 +144,7 @@ def test_without_a_majority_the_cluster_says_that_it_cannot_become_ready() -> No
         lab.kill(201)
         lab.kill(1)
         lab.restart(1)
-        with pytest.raises(HostError, match="0 of 1 ZooKeeper nodes remaining"):
+        with pytest.raises(HostError, match="0 of 1 ZooKeeper nodes are still available"):
             lab.wait_until_ready()
 
 

@@ -229,7 +229,7 @@ def test_a_changed_topology_is_rejected_until_the_group_is_deleted() -> None:
         (part(repartition_source_topics=[{"name": "r"}]), "never used as a sink"),
         (part(repartition_source_topics=[{"name": "r", "partitions": -1}]), "at least 1"),
         (part(source_topics=[], repartition_source_topics=[{"name": "r"}], repartition_sink_topics=["r"]), "loops"),
-        (part(copartition_groups=[{"source_topics": [0, 1]}]), "does not have"),
+        (part(copartition_groups=[{"source_topics": [0, 1]}]), "is not in the subtopology"),
         ({"subtopologies": part()["subtopologies"] * 2}, "a unique id"),
         (part(repartition_source_topics=[{"name": "r", "partitions": 2**31 - 1}]), "too large"),
         (part(source_topics=["orders"] * (topology.ENTRIES_MAX + 1)), "too large"),
