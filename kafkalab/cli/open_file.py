@@ -37,7 +37,7 @@ def read_moment(text: str, start_ms: float, end_ms: float) -> float:
     for at_ms in moments:
         if start_ms - ROUNDING_MS <= at_ms <= end_ms + ROUNDING_MS:
             return min(max(at_ms, start_ms), end_ms)
-    span = f"from {start:%H:%M:%S} to {end:%H:%M:%S}, which is +{(end_ms - start_ms) / 1000:.3f}"
+    span = f"from {start:%H:%M:%S} to {end:%H:%M:%S} (+0 to +{(end_ms - start_ms) / 1000:.3f} seconds)"
     raise typer.BadParameter(f"{text} is outside the recording, which runs {span}.", param_hint="--at")
 
 
