@@ -22,7 +22,13 @@ def test_seconds_and_times_of_day_name_a_moment_also_across_midnight(text: str, 
 
 @pytest.mark.parametrize(
     ("text", "words"),
-    [("+21", "runs from 23:59:50 to 00:00:10"), ("12:00", "outside the recording"), ("12", "not a valid time"), ("+nan", "not a valid time"), ("", "not a valid time")],
+    [
+        ("+21", "runs from 23:59:50 to 00:00:10"),
+        ("12:00", "outside the recording"),
+        ("12", "not a valid time"),
+        ("+nan", "not a valid time"),
+        ("", "not a valid time"),
+    ],
 )
 def test_other_moments_are_rejected(text: str, words: str) -> None:
     with pytest.raises(typer.BadParameter, match=words):
