@@ -121,7 +121,7 @@ QT_PLUGINS: Final = (
     "wayland-decoration-client/*",
 )
 QT_ALWAYS: Final = frozenset({"Core", "Gui", "Widgets", "OpenGLWidgets"})
-QT_OPENGL: Final = '''"""pyqtgraph imports this module for plots that OpenGL draws, and the program has none."""\n'''
+QT_OPENGL: Final = '''"""pyqtgraph imports this module for OpenGL plots, which KafkaLab does not use."""\n'''
 """A stub that replaces PySide6's QtOpenGL module, which saves 9 MB."""
 QT_PLUGIN_LIBRARIES: Final = frozenset({"DBus", "XcbQpa", "WaylandClient", "WlShellIntegration", "WaylandEglClientHwIntegration", "OpenGL"})
 """Qt libraries that have no Python module but are loaded by platform plugins."""
@@ -180,8 +180,8 @@ def fetch(*command: str | Path, refusal: int | None = None) -> None:
             return
         print(ended.stdout, end="", flush=True)
         if ended.returncode == refusal:
-            raise SystemExit(f"{' '.join(words)} ended with status {refusal}")
-    raise NotFetched(f"no packages could be had with: {' '.join(words)}")
+            raise SystemExit(f"{' '.join(words)} exited with status {refusal}")
+    raise NotFetched(f"this command could not download its packages: {' '.join(words)}")
 
 
 def version() -> str:
@@ -190,7 +190,7 @@ def version() -> str:
     for node in tree.body:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "__version__":
             return str(ast.literal_eval(node.value))
-    raise SystemExit("kafkalab/version.py names no version")
+    raise SystemExit("No version was found in kafkalab/version.py.")
 
 
 def make_bundle(target: Target) -> Path:
@@ -386,7 +386,7 @@ def _interpreter_of_same_version() -> Path:
     if f"{sys.version_info.major}.{sys.version_info.minor}" == PYTHON_VERSION:
         return Path(sys.executable)
     if sys.platform != "linux":
-        raise SystemExit(f"Installers are made with Python {PYTHON_VERSION} here; this is {sys.version.split()[0]}.")
+        raise SystemExit(f"Building installers on this system requires Python {PYTHON_VERSION}, not {sys.version.split()[0]}.")
     python = BUILD / "cache" / f"python-{CPYTHON_VERSION}"
     if not (python / LINUX.python).exists():
         shutil.rmtree(python, ignore_errors=True)

@@ -75,4 +75,4 @@ def require_all(folder: Path, *, from_system: re.Pattern[str]) -> None:
     lacking = missing(folder, from_system=from_system)
     if lacking:
         lines = [f"  {library}: wanted by {', '.join(map(str, users[:3]))}" for library, users in sorted(lacking.items())]
-        raise SystemExit("These libraries are neither in the bundle nor the system's:\n" + "\n".join(lines))
+        raise SystemExit("These libraries are neither bundled nor provided by the OS:\n" + "\n".join(lines))

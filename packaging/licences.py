@@ -93,7 +93,7 @@ def collect(bundle: Path) -> None:
     known = [MODULE.pattern, COVERED.pattern, *(part.files for part in PARTS if part.files)]
     lacking += [path[1:] for path in binaries if not any(re.search(pattern, path) for pattern in known)]
     if lacking:
-        raise SystemExit("These parts have no licence text; see packaging/licences.py:\n" + "\n".join(f"  {part}" for part in lacking))
+        raise SystemExit("Add license texts for these components in packaging/licences.py:\n" + "\n".join(f"  {part}" for part in lacking))
 
 
 def collect_from_debian(library: Path, bundle: Path) -> None:
@@ -105,7 +105,7 @@ def collect_from_debian(library: Path, bundle: Path) -> None:
     package = owner.partition(":")[0]
     text = Path("/usr/share/doc") / package / "copyright"
     if not package or not text.is_file():
-        raise SystemExit(f"{library} has no licence text: no package of this system has it with a copyright file.")
+        raise SystemExit(f"{library} has no license text, because it does not belong to a system package with a copyright file.")
     _copy(text, bundle / "licenses" / package / "copyright")
     for name in re.findall(r"/usr/share/common-licenses/([\w.-]*\w)", text.read_text(encoding="utf-8", errors="replace")):
         if (common := Path("/usr/share/common-licenses") / name).is_file():

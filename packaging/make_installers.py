@@ -39,8 +39,8 @@ def install_tools(tools: Mapping[str, str] = TOOLS) -> None:
     if not missing:
         return
     if shutil.which("apt-get") is None:
-        raise SystemExit(f"To make installers this system lacks what Debian calls {', '.join(missing)}: install it first.")
-    print(f"Installing from the system's packages: {' '.join(missing)}", flush=True)
+        raise SystemExit(f"To build installers, first install the equivalents of these Debian packages: {', '.join(missing)}")
+    print(f"Installing system packages: {' '.join(missing)}", flush=True)
     if not (apt_get("update") and apt_get("install", "--no-install-recommends", *missing)):
         raise bundle.NotFetched(line_for_root(missing))
 
@@ -59,7 +59,7 @@ def main(wanted: list[str]) -> None:
     """Build the requested installers."""
     for name in wanted:
         if name not in PLATFORMS:
-            raise SystemExit(f"{name!r} is none of {', '.join(PLATFORMS)}")
+            raise SystemExit(f"Unknown platform {name!r}. Choose from: {', '.join(PLATFORMS)}")
     install_tools()
     DIST.mkdir(exist_ok=True)
     for name in wanted or PLATFORMS:

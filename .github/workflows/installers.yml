@@ -1,4 +1,4 @@
-# Makes the installers as `make installers` does, tries them on Windows, macOS and Ubuntu, and attaches them to the release of a tag.
+# Builds the installers, tests them on Windows, macOS and Ubuntu, and attaches them to tagged releases.
 # Signing is optional. It needs these secrets:
 #   WINDOWS_CERTIFICATE           a code signing certificate with its key (.pfx), in Base64
 #   WINDOWS_CERTIFICATE_PASSWORD
@@ -19,12 +19,12 @@ permissions:
 jobs:
   make:
     runs-on: ubuntu-latest
-    container: debian:12  # the oldest system that the Linux program supports
+    container: debian:12  # the oldest system that the Linux packages support
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git make python3 python3-venv
       - uses: actions/checkout@v7
       - name: Make the installers
-        # KafkaLab.exe, kafkalab.exe and the uninstaller are signed before they are packed, and then the setup.
+        # KafkaLab.exe, kafkalab.exe and the uninstaller are signed before packaging, and the installer afterwards.
         env:
           WINDOWS_CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
           KAFKALAB_WINDOWS_PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
@@ -95,8 +95,8 @@ jobs:
         run: |
           sign() { codesign --force --options runtime --entitlements packaging/macos/entitlements.plist --sign "${MACOS_SIGNING_IDENTITY:--}" "$@"; }
           # Python's modules and Qt's frameworks are not where codesign looks for nested code. The frameworks come from a wheel, without
-          # their links, and their binaries have no ending: so each Mach-O file is found by its content, and signed outside its folder,
-          # where codesign does not take it for a malformed bundle.
+          # symlinks or file extensions. Each Mach-O file is therefore detected by its content, and signed outside its directory
+          # so that codesign does not treat it as a malformed bundle.
           find KafkaLab.app -type f ! -name '*.pyc' ! -path '*/Contents/MacOS/*' -print0 | while IFS= read -r -d '' file; do
             if [[ $(file -b "$file") == Mach-O* ]]; then
               alone="$RUNNER_TEMP/$(basename "$file")"

@@ -39,7 +39,7 @@ class Sources(BuildHookInterface):  # type: ignore[type-arg]
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         if version == "editable":
-            raise SystemExit("kafkalab-headless copies its sources when it is built. To work on them: pip install --editable .")
+            raise SystemExit("kafkalab-headless does not support editable installs. In the project root, run: pip install --editable .")
         left_out = {*self.config["left-out"], "__pycache__"}
         paths = [
             WHOLE / "LICENSE",

@@ -102,7 +102,7 @@ def _make_package(dist: Path, wanted: list[str]) -> Path:
         "Depends": ", ".join(sorted({*MORE_PACKAGES, *needed})),
         "Section": "devel",
         "Priority": "optional",
-        "Description": "A real Kafka cluster in a window\n Start it, connect a client to it, break it, and watch.",
+        "Description": "Desktop app that runs a real Kafka cluster\n Learn Kafka, debug your clients and test them under failure.",
     }
     (root / "DEBIAN" / "control").write_text("".join(f"{name}: {value}\n" for name, value in control.items()))
     links = " ".join(sorted(f"/usr/bin/{link.name}" for link in (root / "usr" / "bin").iterdir()))
@@ -151,7 +151,7 @@ def _copy_libraries(wanted: list[str], into: Path) -> None:
             continue
         source = _on_this_system(name)
         if source is None:
-            raise SystemExit(f"{name} is not on this system. Run make setup first: it installs what Qt wants.")
+            raise SystemExit(f"{name} is not installed. Run make setup to install Qt's system libraries.")
         _check_glibc(source)
         shutil.copy(source.resolve(), into / name)
         licences.collect_from_debian(source, bundle.LINUX.folder)
@@ -172,4 +172,4 @@ def _needed_by(library: Path) -> Iterator[str]:
 def _check_glibc(library: Path) -> None:
     for major, minor in re.findall(rb"GLIBC_(\d+)\.(\d+)", library.resolve().read_bytes()):
         if (int(major), int(minor)) > GLIBC_MAX:
-            raise SystemExit(f"{library} wants glibc {int(major)}.{int(minor)}: make installers on an older system.")
+            raise SystemExit(f"{library} requires glibc {int(major)}.{int(minor)}. Build the installers on an older system.")

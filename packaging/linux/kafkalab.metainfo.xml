@@ -4,11 +4,11 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>Apache-2.0</project_license>
   <name>KafkaLab</name>
-  <summary>A real Kafka cluster in a window</summary>
+  <summary>Run a real Kafka cluster on your desktop</summary>
   <description>
     <p>
       Brokers and KRaft controllers that speak Kafka's wire protocol run on your own machine. Connect any Kafka client, kill a
-      broker, cut a link, and watch what the cluster does about it.
+      broker, partition the network, and watch the cluster recover.
     </p>
   </description>
   <launchable type="desktop-id">kafkalab.desktop</launchable>

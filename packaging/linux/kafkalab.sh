@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts the program with the Python that is packed beside it. With -I it ignores PYTHONPATH and its relatives,
-# which stay set for the command of `kafkalab exec`.
+# Starts KafkaLab with the bundled Python. -I ignores the PYTHON* variables without unsetting them,
+# so commands run by `kafkalab exec` still inherit them.
 here=$(dirname "$(readlink -f "$0")")
 exec "$here/python/bin/PYTHON" -I "$here/start.py" "$@"

@@ -111,7 +111,7 @@ def apt_get(*words: str) -> bool:
 
 def line_for_root(packages: list[str]) -> str:
     """The message to show if packages could not be installed."""
-    return f"The packages were not installed. As root: apt-get update && apt-get install {' '.join(packages)}"
+    return f"Could not install the packages. Run as root: apt-get update && apt-get install {' '.join(packages)}"
 
 
 def main() -> None:
@@ -123,19 +123,19 @@ def main() -> None:
     if not libraries and fonts:
         return
     lacking = sorted(libraries) + ([] if fonts else ["any font"])
-    print(f"Qt lacks on this system: {', '.join(lacking)}", flush=True)
+    print(f"Missing Qt dependencies: {', '.join(lacking)}", flush=True)
     if shutil.which("apt-get") is None:
-        sys.exit("No apt-get here: install your system's packages for these and run make again.")
+        sys.exit("apt-get was not found. Install these dependencies with your package manager, then run make again.")
     is_updated = apt_get("update")
     known = set(libraries & PACKAGE_BY_LIBRARY.keys())
     # A library that is missing from the table is usually installed as a dependency of the listed packages.
     candidates = [PACKAGE_BY_LIBRARY[name] for name in (known if known == libraries else PACKAGE_BY_LIBRARY)]
     packages = sorted({available(names) for names in candidates} | (set() if fonts else {FONT_PACKAGE}))
-    print(f"Installing from the system's packages: {' '.join(packages)}", flush=True)
+    print(f"Installing system packages: {' '.join(packages)}", flush=True)
     if not (is_updated and apt_get("install", "--no-install-recommends", *packages)):
         sys.exit(line_for_root(packages))
     if still := missing_libraries():
-        sys.exit(f"Qt still lacks: {', '.join(sorted(still))}. Install the packages that hold these and run make again.")
+        sys.exit(f"Qt dependencies are still missing: {', '.join(sorted(still))}. Install them, then run make again.")
 
 
 if __name__ == "__main__":

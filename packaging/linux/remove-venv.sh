@@ -1,14 +1,14 @@
 #!/bin/sh
-# Removes the virtual environment named by the first argument, if make-venv.sh made it.
+# Removes the virtual environment in the given directory, if make-venv.sh created it.
 set -eu
 
-venv=${1:?name the folder of the environment}
+venv=${1:?usage: remove-venv.sh DIRECTORY}
 [ -e "$venv" ] || exit 0
 if [ ! -f "$venv/made-by-kafkalab" ]; then
-    echo "$venv stays: it has no mark that make made it."
+    echo "Keeping $venv, because make did not create it."
     exit 0
 fi
 for part in bin include lib lib64 share stamps pyvenv.cfg .gitignore made-by-kafkalab; do
     rm -rf -- "${venv:?}/$part"
 done
-rmdir -- "$venv" 2>/dev/null || echo "$venv stays: it has other files too."
+rmdir -- "$venv" 2>/dev/null || echo "Keeping $venv, because it contains other files."

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The interpreter beside this script is the application as macOS sees it: its icon and its name come from this bundle.
+# The interpreter is in the same directory as this script, so that macOS gives it the bundle's name and icon.
 here=$(cd "$(dirname "$0")" && pwd -P)
-# With -I it ignores PYTHONPATH and its relatives, which stay set for the command of `kafkalab exec`.
+# -I ignores the PYTHON* variables without unsetting them, so commands run by `kafkalab exec` still inherit them.
 exec "$here/PYTHON" -I -m kafkalab "$@"

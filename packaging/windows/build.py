@@ -57,7 +57,7 @@ def _forward_stable_names(python: Path, work: Path) -> None:
     exported = listed.partition("[Ordinal/Name Pointer]")[2]
     names = sorted(set(re.findall(r"\b(_?Py\w+)$", exported, re.MULTILINE)))
     if not names:
-        raise SystemExit(f"{PYTHON_DLL} exports nothing that is Python's")
+        raise SystemExit(f"{PYTHON_DLL} exports no Python symbols")
     stem = PYTHON_DLL.removesuffix(".dll")
     definition = work / "python3.def"
     definition.write_text("LIBRARY python3.dll\nEXPORTS\n" + "".join(f"  {name} = {stem}.{name}\n" for name in names))

@@ -1,8 +1,8 @@
-/* Starts the program with the Python that is packed beside it.
+/* Starts KafkaLab with the bundled Python.
  *
  * Built twice: KafkaLab.exe has no console, bin\kafkalab.exe has one. Both load python\python3XX.dll themselves, so that
- * the program is one process with a name and an icon of its own. Child processes are started by python\python.exe, which
- * Python is told to be. HOME is where the python folder is, seen from the folder of the executable.
+ * KafkaLab is one process with its own name and icon. sys.executable is set to python\python.exe, which runs the child
+ * processes. HOME is the parent of the python directory, relative to the executable.
  */
 #include <stdio.h>
 #include <windows.h>
@@ -14,7 +14,7 @@ typedef void (*Set)(const wchar_t *);
 
 static int fail(const wchar_t *what, const wchar_t *path) {
     wchar_t text[MAX_PATH + 400];
-    swprintf(text, sizeof text / sizeof *text, L"%ls\n%ls\n\nInstall KafkaLab again.", what, path);
+    swprintf(text, sizeof text / sizeof *text, L"%ls\n%ls\n\nReinstall KafkaLab.", what, path);
 #ifdef WINDOWED
     MessageBoxW(NULL, text, L"KafkaLab", MB_ICONERROR);
 #else
@@ -26,21 +26,21 @@ static int fail(const wchar_t *what, const wchar_t *path) {
 static int start(int argc, wchar_t **argv) {
     static wchar_t home[32768], file[32768];
     DWORD length = GetModuleFileNameW(NULL, home, sizeof home / sizeof *home - 64);
-    if (!length || length >= sizeof home / sizeof *home - 64) return fail(L"The program's folder has no name that Windows tells.", L"");
+    if (!length || length >= sizeof home / sizeof *home - 64) return fail(L"Could not determine the installation directory.", L"");
     *wcsrchr(home, L'\\') = 0;
     wcscat(home, L"\\" HOME L"python");
     SetDllDirectoryW(home);
     swprintf(file, sizeof file / sizeof *file, L"%ls\\" PYTHON_DLL, home);
     HMODULE python = LoadLibraryExW(file, NULL, LOAD_WITH_ALTERED_SEARCH_PATH);
-    if (!python) return fail(L"A part of the program is missing or broken:", file);
+    if (!python) return fail(L"A required file is missing or damaged:", file);
     Main main = (Main)(void *)GetProcAddress(python, "Py_Main");
     Set set_home = (Set)(void *)GetProcAddress(python, "Py_SetPythonHome");
     Set set_name = (Set)(void *)GetProcAddress(python, "Py_SetProgramName");
-    if (!main || !set_home || !set_name) return fail(L"This is another Python than the program was packed with:", file);
+    if (!main || !set_home || !set_name) return fail(L"This file is not the Python library that KafkaLab was built with:", file);
     swprintf(file, sizeof file / sizeof *file, L"%ls\\python.exe", home);
     set_home(home);
     set_name(file);
-    /* With -I this Python ignores PYTHONPATH and its relatives, which stay set for the command of `kafkalab exec`. */
+    /* -I ignores the PYTHON* variables without unsetting them, so commands run by `kafkalab exec` still inherit them. */
     static const wchar_t *before[] = {L"-I", L"-m", L"kafkalab"};
     wchar_t **all = HeapAlloc(GetProcessHeap(), HEAP_ZERO_MEMORY, (argc + 4) * sizeof *all);
     all[0] = file;

@@ -1,7 +1,7 @@
-; The setup for Windows: for one user, without administrator rights. Data is kept where the program keeps it (the user's
-; data folder), so neither an update nor the uninstaller touches it, unless the uninstaller is told to.
+; The Windows installer. It installs for the current user and needs no administrator rights. Clusters and settings are in the
+; user's data directory. Updates never change them, and the uninstaller deletes them only on request.
 ;
-; Files are removed by a list of the program's own (see own_files.py), and folders only when they are empty.
+; Only files in the installation's file list are removed (see own_files.py). Directories are removed only if they are empty.
 Unicode true
 Target amd64-unicode
 !ifdef FOR_TRIAL
@@ -26,7 +26,7 @@ Target amd64-unicode
 !define LIST "kafkalab-files.txt"
 !define STAGE "kafkalab-setup.tmp"
 !define PACKAGES "python\Lib\site-packages"
-; Exit statuses. NSIS has 1 for a user who cancels, and 2.
+; Exit statuses. NSIS reserves 1 (canceled by the user) and 2 (aborted by the script).
 !define EXIT_RUNNING 3
 !define EXIT_NOT_WRITTEN 4
 !define EXIT_FOREIGN_FOLDER 5
@@ -63,8 +63,8 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
 !insertmacro MUI_UNPAGE_INSTFILES
 !insertmacro MUI_LANGUAGE "English"
 
-; A file of a program that runs cannot be replaced: nothing is begun then. The window, the command line and all of their child
-; processes have this library open.
+; Files that are in use cannot be replaced, so check before changing anything. The app, the CLI and all their child
+; processes keep the Python DLL open.
 !macro RefuseWhileRunning un
   Function ${un}RefuseWhileRunning
     again:
@@ -72,7 +72,7 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
     ClearErrors
     FileOpen $0 "$INSTDIR\python\${PYTHON_DLL}" a
     IfErrors 0 close
-    MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "KafkaLab is running. Close it, then go on." /SD IDCANCEL IDRETRY again
+    MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "KafkaLab is running. Close it, then click Retry." /SD IDCANCEL IDRETRY again
     SetErrorLevel ${EXIT_RUNNING}
     Abort "KafkaLab is running. Nothing was changed."
     close:
@@ -85,13 +85,13 @@ VIAddVersionKey LegalCopyright "Apache License 2.0"
 
 Function .onInit
   ${IfNot} ${RunningX64}
-    MessageBox MB_ICONSTOP "KafkaLab needs a 64-bit Windows 10 or 11." /SD IDOK
+    MessageBox MB_ICONSTOP "KafkaLab requires 64-bit Windows 10 or 11." /SD IDOK
     SetErrorLevel 2
     Abort
   ${EndIf}
 FunctionEnd
 
-; Calls a function with each line of a file in $R1. The function keeps $R0.
+; Calls a function with each line of a file in $R1. The function must preserve $R0.
 !macro ForEachLine file function
   Push $R0
   FileOpen $R0 "${file}" r
@@ -105,7 +105,7 @@ FunctionEnd
   Pop $R0
 !macroend
 
-; Deletes the file $INSTDIR\$R1, and the folders above it that this leaves empty.
+; Deletes the file $INSTDIR\$R1, and any parent directories that become empty.
 !macro RemoveFile un
   Function ${un}RemoveFile
     Delete "$INSTDIR\$R1"
@@ -122,10 +122,10 @@ FunctionEnd
 Function FailUnwritten
   SetDetailsPrint both
   SetErrorLevel ${EXIT_NOT_WRITTEN}
-  Abort "The files cannot be written to $INSTDIR. Is the disk full, the folder closed to you, or a file in use?"
+  Abort "Could not write to $INSTDIR. Check the free disk space and your permissions, and close any open files."
 FunctionEnd
 
-; --- whose folder it is ---
+; --- checking the installation directory ---
 
 !macro _IsUnlisted _a _b _t _f
   !insertmacro _LOGICLIB_TEMP
@@ -137,7 +137,7 @@ FunctionEnd
   StrCpy $_LOGICLIB_TEMP "yes"
   StrCmp $_LOGICLIB_TEMP "yes" `${_t}` `${_f}`
 !macroend
-; Whether the folder has an installation by a setup that wrote no list.
+; Whether the directory contains an older installation that has no file list.
 !define IsUnlisted `"" IsUnlisted ""`
 
 Function RefuseForeignFolder
@@ -147,7 +147,7 @@ Function RefuseForeignFolder
   ${EndIf}
   FindFirst $0 $1 "$INSTDIR\*"
   ${DoWhile} $1 != ""
-    ; The stage is there when an earlier setup was killed.
+    ; An interrupted installation leaves the staging directory behind.
     ${If} $1 != "."
     ${AndIf} $1 != ".."
     ${AndIf} $1 != "${STAGE}"
@@ -163,7 +163,7 @@ Function RefuseForeignFolder
   ${EndIf}
 FunctionEnd
 
-; --- a list for an installation that has none; it is open in $9 ---
+; --- creating the file list for an older installation ($9 is the list's file handle) ---
 
 Function ListFile
   FileWrite $9 "$R1$\r$\n"
@@ -178,14 +178,14 @@ Function ListRecordedFile
   FileWrite $9 "${PACKAGES}\$R1$\r$\n"
   StrCpy $0 $R1 "" -3
   ${If} $0 == ".py"
-    ; The module is compiled, in place of its source or beside it.
+    ; The bytecode file either replaces the source file or is in __pycache__.
     ${GetParent} "${PACKAGES}\$R1" $0
     ${GetBaseName} $R1 $1
     FileWrite $9 "${PACKAGES}\$R1c$\r$\n$0\__pycache__\$1.cpython-313.pyc$\r$\n"
   ${Else}
     ${WordFind} $R1 ".dist-info\" "E+1}" $0
     ${If} $0 != 1
-      ; Its licence files were copied.
+      ; The package's license files were also copied to the licenses directory.
       ${GetFileName} $R1 $0
       FileWrite $9 "licenses\$8\$0$\r$\n"
     ${EndIf}
@@ -206,7 +206,7 @@ Function ListUnlisted
   FileOpen $9 "$INSTDIR\${STAGE}\${LIST}" w
   !insertmacro ForEachLine "$PLUGINSDIR\unlisted-files.txt" ListFile
   !insertmacro ForEachLine "$PLUGINSDIR\unlisted-packages.txt" ListPackage
-  ; On a full disk this line fails too, and half a list is not taken for a whole one.
+  ; This write fails if the disk is full, which prevents a truncated list from being used.
   ClearErrors
   FileWrite $9 "$\r$\n"
   FileClose $9
@@ -214,14 +214,14 @@ Function ListUnlisted
   ${IfThen} ${Errors} ${|} Call FailUnwritten ${|}
 FunctionEnd
 
-; --- the setup ---
+; --- the installer ---
 
 Function RemoveStagedFile
   StrCpy $R1 "${STAGE}\$R1"
   Call RemoveFile
 FunctionEnd
 
-; Calls a function with each staged file or folder below $R1, in $R1. A folder that is also in place already is entered instead.
+; Calls a function with each staged file or folder below $R1, in $R1. Recurses into folders that are already installed.
 !macro WalkStage name action
   Function ${name}
     Push $R0
@@ -249,7 +249,7 @@ FunctionEnd
   FunctionEnd
 !macroend
 
-; A file of the user's may have a name that this version is the first to use.
+; Renames a user's file if this version installs a new file with the same name.
 Function MoveAside
   ${If} ${FileExists} "$INSTDIR$R1"
     StrCpy $0 "$INSTDIR$R1.kept"
@@ -260,7 +260,7 @@ Function MoveAside
     Rename "$INSTDIR$R1" $0
     ${IfThen} ${Errors} ${|} Call FailUnwritten ${|}
     SetDetailsPrint listonly
-    DetailPrint "$INSTDIR$R1 was in the way, and is now $0"
+    DetailPrint "Renamed the existing file $INSTDIR$R1 to $0"
     SetDetailsPrint none
   ${EndIf}
 FunctionEnd
@@ -273,7 +273,7 @@ Function MoveIn
 FunctionEnd
 !insertmacro WalkStage MoveAllIn MoveIn
 
-; Also called where a file cannot be written whole, which ends the setup.
+; NSIS also calls this function when it aborts because of a write error.
 Function .onInstFailed
   SetOutPath "$TEMP"
   !insertmacro ForEachLine "$PLUGINSDIR\${LIST}" RemoveStagedFile
@@ -293,7 +293,7 @@ Section "KafkaLab"
     Call ListUnlisted
   ${EndIf}
 
-  ; Written aside and then moved: a disk that is full in between leaves the old version as it was.
+  ; Extract to a staging directory first, so that the old version stays intact if the disk fills up.
   ClearErrors
   SetOutPath "$INSTDIR\${STAGE}"
   File /r "${BUNDLE}\*"
@@ -302,7 +302,7 @@ Section "KafkaLab"
   ${IfThen} ${Errors} ${|} Call FailUnwritten ${|}
   SetOutPath "$INSTDIR"
 
-  ; At each moment the folder's list names all of our files in it and no others, so a setup that is ended here can be run again.
+  ; The file list covers exactly KafkaLab's files at every step, so an interrupted installer can be run again.
   SetDetailsPrint none
   !insertmacro ForEachLine "$INSTDIR\${LIST}" RemoveFile
   StrCpy $R1 ""
@@ -339,7 +339,7 @@ Section "un.KafkaLab"
   SectionIn RO
   ${IfNot} ${FileExists} "$INSTDIR\${LIST}"
     SetErrorLevel ${EXIT_FOREIGN_FOLDER}
-    Abort "$INSTDIR has no ${LIST}, which names the program's files. Nothing was removed."
+    Abort "The list of installed files, $INSTDIR\${LIST}, is missing. Nothing was removed."
   ${EndIf}
   Call un.RefuseWhileRunning
   SetOutPath "$TEMP"
@@ -347,12 +347,12 @@ Section "un.KafkaLab"
   !insertmacro ForEachLine "$INSTDIR\${LIST}" un.RemoveFile
   Delete "$INSTDIR\${LIST}"
   RMDir "$INSTDIR"
-  ; After a later setup into another folder, these are that one's.
+  ; Keep the registry keys and the shortcut if they belong to a later installation in another directory.
   ReadRegStr $0 HKCU "${KEY}" "InstallLocation"
   ${If} $0 == $INSTDIR
     DeleteRegKey HKCU "${KEY}"
     DeleteRegKey HKCU "${TYPE_KEY}"
-    ; The user may have given the suffix to another program since.
+    ; The user may have associated the file extension with another application.
     ReadRegStr $0 HKCU "${SUFFIX_KEY}" ""
     ${IfThen} $0 == "${FILE_TYPE}" ${|} DeleteRegValue HKCU "${SUFFIX_KEY}" "" ${|}
     DeleteRegKey /ifempty HKCU "${SUFFIX_KEY}"
@@ -361,7 +361,7 @@ Section "un.KafkaLab"
   ${EndIf}
 SectionEnd
 
-; The clusters are gone by now. Files that the user has put there stay, with the folders that hold them.
+; The previous section has deleted the clusters. The user's own files and their directories are kept.
 Section /o "un.Clusters and settings" DATA_SECTION
   Delete "${DATA}\window.ini"
   Delete "${DATA}\saved-items.json"
@@ -371,14 +371,14 @@ Section /o "un.Clusters and settings" DATA_SECTION
   RMDir "${DATA}"
 SectionEnd
 
-; Only the program can tell a cluster's files from others. With -B Python writes no compiled modules, which the list would lack.
+; Only KafkaLab knows which files belong to a cluster. -B stops Python from writing bytecode files that are not in the file list.
 Function un.DeleteClustersIfAsked
   ${IfNotThen} ${SectionIsSelected} ${DATA_SECTION} ${|} Return ${|}
   nsExec::ExecToLog '"$INSTDIR\python\python.exe" -I -B -m kafkalab.app.remove_data --delete-clusters'
   Pop $0
   ${If} $0 != 0
     SetErrorLevel ${EXIT_CLUSTERS_LEFT}
-    MessageBox MB_ICONEXCLAMATION "Some clusters could not be deleted. They stay in ${DATA}." /SD IDOK
+    MessageBox MB_ICONEXCLAMATION "Some clusters could not be deleted. They remain in ${DATA}." /SD IDOK
   ${EndIf}
 FunctionEnd
 

@@ -83,7 +83,7 @@ class Program:
             except Empty:
                 line = None
             if line is None:
-                raise SystemExit(f"FAILED: no line with {pattern!r} came; the last were:\n" + "\n".join(self.said[-30:]))
+                raise SystemExit(f"FAILED: no output line matched {pattern!r}. The last lines were:\n" + "\n".join(self.said[-30:]))
             self.said.append(line)
             if re.search(pattern, line):
                 return line
@@ -101,7 +101,7 @@ class Program:
         try:
             status = self._process.wait(timeout_s)
         except subprocess.TimeoutExpired:
-            raise SystemExit(f"FAILED: {self._process.args} does not end") from None
+            raise SystemExit(f"FAILED: {self._process.args} did not exit") from None
         while (line := self._lines.get()) is not None:
             self.said.append(line)
         return status
@@ -167,5 +167,5 @@ def _imported(user: Path, library: str) -> list[str]:
     """The functions that a binary imports from a library."""
     binary = lief.PE.parse(str(user))
     imports = [imported for imported in (*binary.imports, *binary.delay_imports) if imported.name.lower() == library]
-    require(bool(imports), f"{user.name} takes nothing from {library}")
+    require(bool(imports), f"{user.name} imports nothing from {library}")
     return sorted({entry.name for imported in imports for entry in imported.entries})

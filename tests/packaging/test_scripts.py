@@ -58,7 +58,7 @@ def test_make_clean_removes_only_build_output(checkout: Path, option: str) -> No
 def test_a_directory_of_the_user_is_neither_made_an_environment_nor_removed(checkout: Path, name: str, status: int) -> None:
     file = write(checkout / "mine" / name)
     assert run("make", "mine/stamps/venv", "VENV=mine", folder=checkout).returncode == status
-    assert "mine stays" in run("make", "clean", "VENV=mine", folder=checkout).stdout
+    assert "Keeping mine" in run("make", "clean", "VENV=mine", folder=checkout).stdout
     assert file.read_text() == "the user's"
     assert not (checkout / "mine" / "lib").exists()
 
@@ -70,7 +70,7 @@ def test_where_sudo_refuses_to_install_venv_the_line_for_root_is_printed(tmp_pat
         write(tools / name, f"#!/bin/sh\n{text}\n")
     ended = run("sh", LINUX / "make-venv.sh", tmp_path / "env", PYTHON=str(python), PATH=f"{tools}:{os.environ['PATH']}")
     assert ended.returncode == 1
-    assert "As root: apt-get update && apt-get install python3.11-venv" in ended.stderr
+    assert "Run as root: apt-get update && apt-get install python3.11-venv" in ended.stderr
 
 
 def test_where_sudo_refuses_to_install_libraries_the_line_for_root_is_printed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -79,7 +79,7 @@ def test_where_sudo_refuses_to_install_libraries_the_line_for_root_is_printed(tm
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     monkeypatch.setattr(qt_system_packages, "missing_libraries", lambda: {"libEGL.so.1"})
-    with pytest.raises(SystemExit, match=r"As root: apt-get update && apt-get install .*libegl1"):
+    with pytest.raises(SystemExit, match=r"Run as root: apt-get update && apt-get install .*libegl1"):
         qt_system_packages.main()
 
 
