@@ -63,7 +63,7 @@ def measure(live: LiveWindow) -> None:
         page = context.content(view, tab)
         assert isinstance(page, StageView)
         refresh_ms = median(timed(page.refresh)[1] for _ in range(21))
-        print(f"{view + ' ' + tab:20} opens in {wall_ms:4.0f} ms ({processor_ms:.0f} ms of processor), refreshes in {refresh_ms:.1f} ms")
+        print(f"{view + ' ' + tab:20} opens in {wall_ms:4.0f} ms ({processor_ms:.0f} ms of CPU time), refreshes in {refresh_ms:.1f} ms")
 
 
 def main() -> None:

@@ -35,7 +35,7 @@ def main(topics: int = 1_000) -> None:
             wait_for(lambda: poller.poll() > 0 and sum(key.kind == "replica" for key in hub.levels()) == topics * PARTITIONS, "replicas")
             cpu_s = statistics.median(poller.poll() for _ in range(POLLS))
         host.kill_all()
-    print(f"{topics * PARTITIONS} partitions: {cpu_s * 1000:.0f} ms of processor time, every {max(INTERVAL_S, cpu_s / CPU_SHARE):.1f} s")
+    print(f"{topics * PARTITIONS} partitions: {cpu_s * 1000:.0f} ms of CPU time, every {max(INTERVAL_S, cpu_s / CPU_SHARE):.1f} s")
 
 
 if __name__ == "__main__":

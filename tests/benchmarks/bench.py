@@ -153,11 +153,11 @@ def measure_throughput(table: Table, sides: list[Side], load: storage.Load, *, r
 
 def measure_idle(table: Table, side: Side) -> None:
     with START[side](3) as (cluster, seconds):
-        table.add("start of 3 brokers and 3 controllers, to the first acknowledged record", "s", seconds, side)
+        table.add("startup to first acknowledged record (3 brokers, 3 controllers)", "s", seconds, side)
         time.sleep(IDLE_S)
         before = cluster.cpu_seconds()
         time.sleep(IDLE_S)
-        table.add("processor use when idle, of one core", "%", 100 * (cluster.cpu_seconds() - before) / IDLE_S, side)
+        table.add("idle CPU (one core)", "%", 100 * (cluster.cpu_seconds() - before) / IDLE_S, side)
         table.add("resident memory when idle", "MB", cluster.resident_mb(), side)
 
 
@@ -168,8 +168,8 @@ def measure_coordinators(table: Table, side: Side, *, scale: float) -> None:
         result = load("transactions", cluster.bootstrap, "bench", str(int(1_000 * scale)), "10")
         table.add("transactions of 10 records", "/s", result["transactions_per_second"], side)
         result = load("commits", cluster.bootstrap, "bench", str(10 * scale), "1000", "100")
-        table.add("latency of 1,000 offset commits a second by 100 groups, p99", "ms", result["p99_ms"], side)
-        table.add("offset commits done, of these 1,000 a second", "/s", result["commits_per_second"], side)
+        table.add("latency at 1,000 offset commits per second from 100 groups, p99", "ms", result["p99_ms"], side)
+        table.add("offset commits completed at that rate", "/s", result["commits_per_second"], side)
     with START[side](3, groups.SETTINGS) as (cluster, _):
         groups.measure(table, load, cluster.bootstrap, side=side)
 
@@ -182,7 +182,7 @@ def measure_storage(table: Table, side: Side, parts: list[str], *, scale: float)
         if storage.free_disk_gb() > storage.WRITTEN_GB * scale + 5:
             storage.measure_memory(table, load, START[side], side=side, scale=scale)
         else:
-            print("the disk is too full to write as much as is to be measured", file=sys.stderr)
+            print("Skipped the memory benchmark: not enough free disk space", file=sys.stderr)
     if "start" in parts:
         (storage.measure_their_start if side == "Kafka" else storage.measure_start)(table, load, scale=scale)
     if "stop" in parts and side == "ours":
@@ -268,7 +268,7 @@ def measure_failover(table: Table, side: Side) -> None:
             time.sleep(2)
             nodes.kill(leader)
             gap = finished()["longest_gap_seconds"]
-        table.add("a leader is killed: longest gap between acknowledgements", "s", gap, side=side)
+        table.add("a leader is killed: longest gap between acknowledgments", "s", gap, side=side)
     with start() as nodes:
         load("create", nodes.bootstrap, "paced", "1", "3")
         leader, controller = nodes.leader(), nodes.controller()
@@ -276,13 +276,13 @@ def measure_failover(table: Table, side: Side) -> None:
             time.sleep(2)
             nodes.stop(leader)
             gap = finished()["longest_gap_seconds"]
-        table.add("a leader stops: longest gap between acknowledgements", "s", gap, side=side)
+        table.add("a leader stops: longest gap between acknowledgments", "s", gap, side=side)
         with _paced(nodes.bootstrap, 10) as finished, _metadata_commits(nodes.bootstrap) as commits:
             time.sleep(2)
             nodes.kill(controller)
             gap = finished()["longest_gap_seconds"]
         table.add("the active controller is killed: longest gap between metadata commits", "s", commits(), side=side)
-        table.add("the active controller is killed: longest gap between acknowledgements", "s", gap, side=side)
+        table.add("the active controller is killed: longest gap between acknowledgments", "s", gap, side=side)
 
 
 def measure_our_failover(table: Table, runs: int) -> None:
@@ -295,8 +295,8 @@ def measure_our_failover(table: Table, runs: int) -> None:
                 time.sleep(2)
                 nodes.kill(nodes.controller())
                 time.sleep(5)
-            table.add("the same, where controllers miss their leader after 1 s: longest gap between metadata commits", "s", commits())
-        for verb, event, since in (("kill", "is killed", "its fencing"), ("stop", "stops", "the order")):
+            table.add("the active controller is killed (1 s quorum timeout): longest gap between metadata commits", "s", commits())
+        for verb, event, since in (("kill", "is killed", "fencing"), ("stop", "stops", "the command")):
             name = f"one of three leaders of 1,000 partitions {event}: from {since} until all partitions acknowledge again"
             table.add(name, "s", _many_led_again(verb))
 
@@ -407,9 +407,9 @@ def measure_window(table: Table) -> None:
     probe = Path(__file__).with_name("window_probe.py")
     done = subprocess.run([sys.executable, str(probe)], capture_output=True, text=True, timeout=180, cwd=ROOT, check=True)
     result = json.loads(done.stdout.splitlines()[-1])
-    table.add("the window: resident memory when idle, with the child processes", "MB", result["idle_resident_mb"])
-    table.add("frame time of the cluster's map under full load, p99", "ms", result["frame_p99_ms"])
-    table.add("the same among the frames that the hypervisor did not interrupt", "ms", result["undisturbed_frame_p99_ms"])
+    table.add("the app: resident memory when idle, with the child processes", "MB", result["idle_resident_mb"])
+    table.add("cluster map frame time under full load, p99", "ms", result["frame_p99_ms"])
+    table.add("cluster map frame time without hypervisor pauses, p99", "ms", result["undisturbed_frame_p99_ms"])
 
 
 def machine() -> str:
@@ -421,21 +421,21 @@ def machine() -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=5)
-    parser.add_argument("--scale", type=float, default=1.0, help="part of the usual number of records")
+    parser.add_argument("--scale", type=float, default=1.0, help="multiplier for the number of records")
     parser.add_argument("--only", choices=["throughput", "idle", "coordinators", "storage", "failover", "window"])
-    parser.add_argument("--parts", default="compaction,start,stop,memory", help="of storage")
-    parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
-    parser.add_argument("--no-kfake", action="store_true", help="do not start franz-go's mock beside it")
-    parser.add_argument("--rdkafka-performance", metavar="PROGRAM", help="measure throughput with this example of librdkafka")
+    parser.add_argument("--parts", default="compaction,start,stop,memory", help="the storage benchmarks to run")
+    parser.add_argument("--no-kafka", action="store_true", help="skip the comparison with Apache Kafka")
+    parser.add_argument("--no-kfake", action="store_true", help="skip the comparison with kfake")
+    parser.add_argument("--rdkafka-performance", metavar="PROGRAM", help="path of librdkafka's C benchmark client")
     parser.add_argument("--capture", action="store_true", help="have KafkaLab capture requests")
-    parser.add_argument("--write", type=Path, help="put the table into this file")
+    parser.add_argument("--write", type=Path, help="save the results to this file")
     options = parser.parse_args()
     Ours.captures = options.capture
     table = Table()
     sides: list[Side] = ["ours"]
     for side, missing in (("Kafka", apache_kafka.missing), ("kfake", kfake.missing)):
-        if absent := "not asked for" if getattr(options, f"no_{side.lower()}") else missing():
-            print(f"{side} was not run beside it: {absent}", file=sys.stderr)
+        if absent := "disabled" if getattr(options, f"no_{side.lower()}") else missing():
+            print(f"Skipped {side}: {absent}", file=sys.stderr)
         else:
             sides.append(side)
     if options.only in (None, "throughput"):

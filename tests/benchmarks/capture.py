@@ -94,7 +94,7 @@ def measure_filters(lab: Lab) -> None:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--gigabytes", type=float, default=10, help="fetched before the bound is checked")
+    parser.add_argument("--gigabytes", type=float, default=10, help="amount of data to fetch in the memory benchmark")
     parser.add_argument("--only", choices=["costs", "bound", "filters"])
     options = parser.parse_args()
     with Lab(brokers=1, controllers=1, config=LATE_RETENTION) as running:

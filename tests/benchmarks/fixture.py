@@ -39,7 +39,7 @@ def main() -> None:
                     wall_ms.append((time.perf_counter() - began) * 1000)
                     processor_ms.append((time.process_time() - used) * 1000)
                 figures = f"median {statistics.median(wall_ms):.1f} ms, slowest {max(wall_ms):.1f} ms"
-                print(f"brokers={brokers}, after {name}: {figures}, processor {statistics.median(processor_ms):.1f} ms")
+                print(f"brokers={brokers}, after {name}: {figures}, CPU {statistics.median(processor_ms):.1f} ms")
 
 
 if __name__ == "__main__":

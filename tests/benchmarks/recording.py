@@ -82,12 +82,12 @@ def measure_memory(path: Path) -> None:
                 process_mb = psutil.Process().memory_info().rss / 1e6
                 print(f"{'file' if target else 'memory'}, minute {step // per_report * 10}: {kept_mb:.0f} MB, process {process_mb:.0f} MB")
         recorder.close()
-        print(f"a frame of {BUSY_REPLICAS:,} levels is recorded in {statistics.mean(polls_s) * 1000:.1f} ms")
+        print(f"a frame of {BUSY_REPLICAS:,} gauges is recorded in {statistics.mean(polls_s) * 1000:.1f} ms")
     before_s = time.thread_time()
     opened = open_recording(path)
     opened_s = time.thread_time()
     count = sum(len(frame.levels) for frame in opened.frames(opened.end_ms - 10_000))
-    print(f"the file opens in {opened_s - before_s:.2f} s; a level is read in {(time.thread_time() - opened_s) / count * 1e6:.1f} µs")
+    print(f"the file opens in {opened_s - before_s:.2f} s; a gauge is read in {(time.thread_time() - opened_s) / count * 1e6:.1f} µs")
 
 
 if __name__ == "__main__":

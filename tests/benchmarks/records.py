@@ -56,7 +56,7 @@ def search(live: LiveWindow, view: RecordsView, reader: psutil.Process, text: st
     spent_s, used_s, status = time.perf_counter() - began, sum(reader.cpu_times()[:2]) - used_s, view.records.status
     assert status.passed == status.total > 0, status
     rates = f"{status.total / spent_s / 1e6:5.2f} M records/s {status.size_bytes / spent_s / 1e6:5.0f} MB/s"
-    print(f"  {text:26} {rates}  {status.rows:3} matches, {used_s:.2f} s of the reader's processor time")
+    print(f"  {text:26} {rates}  {status.rows:3} matches, {used_s:.2f} s of the reader's CPU time")
 
 
 def first_page(live: LiveWindow, view: RecordsView) -> None:
@@ -102,7 +102,7 @@ def scroll(live: LiveWindow, view: RecordsView, reader: psutil.Process) -> None:
     for name, times in (
         (f"a frame of steady scrolling ({unfilled} of {FRAMES} lacked rows)", steady),
         ("from a jump until its rows are painted", jumps),
-        ("of that, the window's processor time", processor),
+        ("of that, the window's CPU time", processor),
     ):
         print(f"  {name}: median {statistics.median(times) * 1000:.1f} ms, p99 {statistics.quantiles(times, n=100)[98] * 1000:.1f} ms")
     growth = psutil.Process().memory_info().rss - memory

@@ -40,7 +40,7 @@ def timed(name: str, act: Callable[[], object], user: User) -> Steps:
     yield lambda: ends
     timer.stop()
     stall_ms = max(later - earlier for earlier, later in pairwise([*ticks, time.perf_counter()])) * 1000
-    took = f"{(ends[0] - ticks[0]) * 1000:.0f} ms, {(ends[1] - before_s) * 1000:.0f} ms of processor time"
+    took = f"{(ends[0] - ticks[0]) * 1000:.0f} ms, {(ends[1] - before_s) * 1000:.0f} ms of CPU time"
     print(f"{name}: {len(view.model.rows)} rows in {took}; longest gap between events {stall_ms:.0f} ms")
 
 
@@ -68,7 +68,7 @@ def measure(user: User) -> Steps:
             view.table.verticalScrollBar().setValue(top)
             view.table.viewport().repaint()
             frames.append((time.thread_time() - before_s) * 1000)
-        print(f"{name}: a page of new rows takes {statistics.median(frames):.1f} ms of processor time, at most {max(frames):.1f} ms")
+        print(f"{name}: a page of new rows takes {statistics.median(frames):.1f} ms of CPU time, at most {max(frames):.1f} ms")
 
 
 if __name__ == "__main__":

@@ -58,7 +58,7 @@ def course(seconds: int, program: DesktopApp) -> Steps:
             is_packed = checkpoint.pack(PACK_S)
             packing_ms.append((time.thread_time() - used) * 1000)
         yield 0.1
-    figures = {"a jump": wall_ms, "its processor time": used_ms, "taking a checkpoint": taking_ms, "packing, in one frame": packing_ms}
+    figures = {"a jump": wall_ms, "its CPU time": used_ms, "taking a checkpoint": taking_ms, "packing, in one frame": packing_ms}
     for name, times in figures.items():
         print(f"{name}: median {statistics.median(times):.0f} ms, longest {max(times):.0f} ms")
     print(f"{len(history.checkpoints)} checkpoints: {sum(saved.size_bytes for saved in history.checkpoints) / 1e6:.1f} MB")

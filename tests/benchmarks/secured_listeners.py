@@ -31,7 +31,7 @@ def measured(lab: Lab, what: str) -> Iterator[None]:
     seconds, memory = sum(broker.cpu_times()[:2]), broker.memory_info().rss
     yield
     seconds, memory = sum(broker.cpu_times()[:2]) - seconds, broker.memory_info().rss - memory
-    print(f"{what}: {seconds:.2f} s of the broker's processor, {memory / 1e6:+.0f} MB")
+    print(f"{what}: {seconds:.2f} s of broker CPU time, {memory / 1e6:+.0f} MB")
 
 
 def records(lab: Lab, listener: str, properties: dict[str, str]) -> None:

@@ -73,9 +73,9 @@ def records_per_second(bootstrap: str, group: str, consumers: int, records: int)
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=5)
-    parser.add_argument("--scale", type=float, default=1.0, help="part of the usual number of records")
+    parser.add_argument("--scale", type=float, default=1.0, help="multiplier for the number of records")
     parser.add_argument("--brokers", type=int, choices=(1, 3), default=1)
-    parser.add_argument("--no-kafka", action="store_true", help="do not start Apache Kafka beside it")
+    parser.add_argument("--no-kafka", action="store_true", help="skip the comparison with Apache Kafka")
     options = parser.parse_args()
     records, table = int(RECORDS * options.scale), Table()
     replicas = {"replication.factor": options.brokers, "min.isr": min(2, options.brokers)}

@@ -105,8 +105,8 @@ def measure_compaction(table: Table, load: Load, *, side: Side, scale: float) ->
             time.sleep(0.2)
     table.add("compaction while a producer writes at full speed", "MB/s", rate, side=side)
     kept = during["records_per_second"] / alone["records_per_second"]
-    table.add("producer throughput during compaction, of that without", "%", 100 * kept, side=side)
-    table.add("producer latency during compaction, p99, to that without", "×", during["p99_ms"] / alone["p99_ms"], side=side)
+    table.add("producer throughput during compaction, relative to baseline", "%", 100 * kept, side=side)
+    table.add("producer latency during compaction, p99, relative to baseline", "×", during["p99_ms"] / alone["p99_ms"], side=side)
 
 
 # --- start -----------------------------------------------------------------------------------------
@@ -205,8 +205,8 @@ def measure_memory(table: Table, load: Load, start: Callable[[int], Any], *, sid
             watcher.join()
         after = cluster.resident_mb()
     written = WRITTEN_GB * scale
-    table.add(f"growth of memory after {written:g} GB were written", "MB", after - before, side=side)
-    table.add("peak of that growth", "MB", peak - before, side=side)
+    table.add(f"memory growth after writing {written:g} GB", "MB", after - before, side=side)
+    table.add("peak memory growth", "MB", peak - before, side=side)
 
 
 def free_disk_gb() -> float:

@@ -26,7 +26,7 @@ def main() -> None:
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--instances", type=int, default=10)
     parser.add_argument("--tasks", type=int, default=200)
-    parser.add_argument("--heartbeat-ms", default="500", help="with the usual 5000, mostly that interval is measured")
+    parser.add_argument("--heartbeat-ms", default="500", help="heartbeat interval; Kafka's default of 5000 would dominate the result")
     options = parser.parse_args()
     settings = {f"group.streams.{bound}heartbeat.interval.ms": options.heartbeat_ms for bound in ("", "min.")}
     # Prevent sessions left over from earlier runs from expiring during a later run.

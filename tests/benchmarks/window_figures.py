@@ -141,7 +141,7 @@ def crowd(bootstrap: str) -> None:
 
 def visit_views(window: MainWindow) -> Steps:
     """Open each tab for the first time and watch it."""
-    print(f"{'':28}{'opens, ms':>10}{'processor':>10}{'frames/s':>10}{'longest, ms':>13}{'of a core, %':>14}")
+    print(f"{'':28}{'opens, ms':>10}{'CPU, ms':>10}{'frames/s':>10}{'longest, ms':>13}{'of a core, %':>14}")
     tabs = [(key, tab) for key, of_page in window.stage.tabs.items() for tab in of_page]
     for key, tab in [*tabs[1:], tabs[0]]:
         began, used = time.perf_counter(), time.thread_time()
@@ -191,7 +191,7 @@ def start() -> None:
     for _ in range(RUNS):
         began = time.perf_counter()
         with child("tell-paint") as used_s:
-            print(f"painted after {time.perf_counter() - began:.2f} s, {float(used_s):.2f} s of processor time")
+            print(f"painted after {time.perf_counter() - began:.2f} s, {float(used_s):.2f} s of CPU time")
 
 
 def throughput() -> None:
@@ -209,7 +209,7 @@ def throughput() -> None:
         for run in range(RUNS):
             rates = {address: rate(address, f"bench-{run}") for address in (served.bootstrap, shown)[:: -1 if run % 2 else 1]}
             shares.append(100 * rates[shown] / rates[served.bootstrap])
-            print(f"serve {rates[served.bootstrap]:.0f} MB/s, with the window {rates[shown]:.0f} MB/s")
+            print(f"serve {rates[served.bootstrap]:.0f} MB/s, with the app {rates[shown]:.0f} MB/s")
     print(f"median: {statistics.median(shares):.0f} %")
 
 
@@ -255,7 +255,7 @@ def picture() -> None:
         view.zoom(factor)
         app.processEvents()
         frames.append((time.thread_time() - began) * 1000)
-    print(f"processor time a frame: median {statistics.median(frames):.1f} ms, p99 {statistics.quantiles(frames, n=100)[-1]:.1f} ms")
+    print(f"CPU time per frame: median {statistics.median(frames):.1f} ms, p99 {statistics.quantiles(frames, n=100)[-1]:.1f} ms")
 
 
 if __name__ == "__main__":

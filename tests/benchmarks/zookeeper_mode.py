@@ -111,7 +111,7 @@ def measure_writes(table: Table, runs: int, scale: float) -> None:
     with ExitStack() as stack:
         ensembles = {ON_ZOOKEEPER: stack.enter_context(Ours(brokers=1, config={}, zookeeper=3)).zookeeper_addresses}
         if absent := apache_kafka.missing():
-            print(f"Apache ZooKeeper was not run beside it: {absent}")
+            print(f"Skipped Apache ZooKeeper: {absent}")
         else:
             directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="kafkalab-bench-")))
             ensembles[BESIDE] = [server.address for server in stack.enter_context(apache_zookeeper(directory, 3, is_tuned=True))]
@@ -126,11 +126,11 @@ def measure_writes(table: Table, runs: int, scale: float) -> None:
 def measure_start(table: Table, runs: int, scale: float) -> None:
     for side, zookeeper in ((ON_ZOOKEEPER, 3), (BESIDE, 0)) * runs:
         with Ours(brokers=3, config={}, zookeeper=zookeeper) as cluster:
-            table.add("start of 3 + 3 nodes, to the first acknowledged record", "s", cluster.seconds_to_first_record, side)
+            table.add("startup to first acknowledged record", "s", cluster.seconds_to_first_record, side)
             time.sleep(IDLE_S * scale)
             before = cluster.cpu_seconds()
             time.sleep(IDLE_S * scale)
-            table.add("processor use when idle, of one core", "%", 100 * (cluster.cpu_seconds() - before) / (IDLE_S * scale), side)
+            table.add("idle CPU (one core)", "%", 100 * (cluster.cpu_seconds() - before) / (IDLE_S * scale), side)
             table.add("resident memory when idle", "MB", cluster.resident_mb(), side)
 
 
@@ -190,7 +190,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--only", choices=PARTS)
     parser.add_argument("--runs", type=int, default=5)
-    parser.add_argument("--scale", type=float, default=1.0, help="part of the usual seconds, records and partitions")
+    parser.add_argument("--scale", type=float, default=1.0, help="multiplier for durations, records and partitions")
     options = parser.parse_args()
     print(f"{machine()}; medians of {options.runs} runs.")
     for name in [options.only] if options.only else PARTS:
