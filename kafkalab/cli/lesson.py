@@ -63,8 +63,8 @@ def lesson(
             from kafkalab.cli.lesson_check import missing_java_requirement
             from kafkalab.cli.lesson_terminal import learn
 
-            if lack := missing_java_requirement(entries[0].read(), download=download):
-                _exit_with_errors(lack)
+            if problem := missing_java_requirement(entries[0].read(), download=download):
+                _exit_with_errors(problem)
             is_done = learn(entries[0], sys.stdin or (), typer.echo)
     except LessonError as e:
         _exit_with_errors(str(e))

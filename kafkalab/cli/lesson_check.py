@@ -58,11 +58,11 @@ def check_lessons(
     """
     lessons = [entry.read() for entry in entries]
     ending, width = threading.Event(), max(len(lesson.id) for lesson in lessons)
-    lacks = [missing_java_requirement(lesson, download=download) for lesson in lessons]
-    for lesson, lack in zip(lessons, lacks, strict=True):
-        if lack:
-            say(one_line(f"{lesson.id:{width}}  not run: {lack}"))
-    lessons = [lesson for lesson, lack in zip(lessons, lacks, strict=True) if not lack]
+    skip_reasons = [missing_java_requirement(lesson, download=download) for lesson in lessons]
+    for lesson, reason in zip(lessons, skip_reasons, strict=True):
+        if reason:
+            say(one_line(f"{lesson.id:{width}}  not run: {reason}"))
+    lessons = [lesson for lesson, reason in zip(lessons, skip_reasons, strict=True) if not reason]
 
     def play(lesson: Lesson) -> bool:
         began_s, outcome = time.monotonic(), "passed"
@@ -84,5 +84,5 @@ def check_lessons(
         finally:
             ending.set()
             pool.shutdown(cancel_futures=True)
-    say(f"{passed} of {len(lessons) * runs} runs passed." + (f" Not run: {len(lacks) - len(lessons)}." if any(lacks) else ""))
+    say(f"{passed} of {len(lessons) * runs} runs passed." + (f" Not run: {len(skip_reasons) - len(lessons)}." if any(skip_reasons) else ""))
     return bool(lessons) and passed == len(lessons) * runs

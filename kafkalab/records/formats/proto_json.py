@@ -108,7 +108,7 @@ class JsonConverter:
         """
         self._depth += 1
         self._count(1 + len(descriptor.fields))
-        mended, scopes = bytearray(), [descriptor]
+        repaired, scopes = bytearray(), [descriptor]
         for number, wire_type, value in read_fields(payload):
             field = scopes[-1] and scopes[-1].fields_by_number.get(number)
             if wire_type == GROUP_START:
@@ -124,9 +124,9 @@ class JsonConverter:
                 if content != (content := content.decode(errors="replace").encode()):
                     text = translatable("{field} is not valid UTF-8. Invalid bytes are shown as � and are lost if you edit the record.")
                     self._note(text, f"{path}.{field.name}")
-            mended += uvarint(number << 3 | wire_type) + (uvarint(len(content)) if wire_type == LENGTH else b"") + content
+            repaired += uvarint(number << 3 | wire_type) + (uvarint(len(content)) if wire_type == LENGTH else b"") + content
         self._depth -= 1
-        return bytes(mended)
+        return bytes(repaired)
 
     def _parsed(self, message: Any, payload: bytes, path: str) -> Any:
         message.ParseFromString(payload)

@@ -106,6 +106,6 @@ class QuorumInvariants:
     def check_image(self, node_id: int, image: MetadataImage) -> None:
         ours, theirs = (sorted(map(repr, image_records(compared))) for compared in (self.loader.image, image))
         if ours != theirs:
-            lacks = next((record for record in ours if record not in theirs), "nothing")
+            missing = next((record for record in ours if record not in theirs), "nothing")
             more = next((record for record in theirs if record not in ours), "nothing")
-            self._fail("metadata differs", f"node {node_id} at offset {image.offset} is missing {lacks[:200]} and has extra {more[:200]}")
+            self._fail("metadata differs", f"node {node_id} at offset {image.offset} is missing {missing[:200]} and has extra {more[:200]}")

@@ -47,7 +47,7 @@ class RegistrationInvariants:
 
     def publish(self, delta: MetadataDelta, image: MetadataImage) -> None:
         """Check newly committed metadata."""
-        anew = {
+        reregistered = {
             broker_id
             for broker_id, old in delta.changed_brokers.items()
             if (broker := image.brokers.get(broker_id)) is not None and (old is None or old.broker_epoch != broker.broker_epoch)
@@ -60,7 +60,7 @@ class RegistrationInvariants:
                 self._check_registration(image, topic, key[1], registration, before)
                 self._check_leader_waits_for_isr(topic, key[1], registration)
                 if before is not None:
-                    self._check_eligible(image, topic, key[1], registration, before, anew)
+                    self._check_eligible(image, topic, key[1], registration, before, reregistered)
                     self._check_new_isr_member(topic, key[1], registration, before)
         for broker_id in delta.changed_brokers:
             broker = image.brokers.get(broker_id)
@@ -133,7 +133,7 @@ class RegistrationInvariants:
         index: int,
         now: PartitionRegistration,
         before: PartitionRegistration,
-        anew: set[int],
+        reregistered: set[int],
     ) -> None:
         """Check that a replica stays eligible for leadership if it leaves an ISR that is below the minimum size.
 
@@ -143,7 +143,7 @@ class RegistrationInvariants:
         is_clean = now.leader < 0 or now.leader == before.leader or now.leader in eligible
         if not _has_elr(image) or len(now.isr) >= self._min_isr(image, topic, now) or not is_clean:
             return
-        lost = (eligible & set(now.replicas)) - {*now.isr, *now.eligible_leader_replicas} - anew
+        lost = (eligible & set(now.replicas)) - {*now.isr, *now.eligible_leader_replicas} - reregistered
         if lost:
             what = f"ISR {before.isr} and ELR {before.eligible_leader_replicas} became {now.isr} and {now.eligible_leader_replicas}"
             self._fail("lost elr", f"{topic.name}-{index}: {what}: {sorted(lost)} are no longer eligible")

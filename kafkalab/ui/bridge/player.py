@@ -116,7 +116,7 @@ class Player(QObject):
     def advance(self, span_ms: float) -> None:
         """Advance playback by ``span_ms`` in one step. Returns to the live view on reaching the end."""
         history, replay = self.history, self._replay
-        assert replay is not None, "the past is on show"
+        assert replay is not None, "the view must be rewound"
         if replay.at_ms + span_ms >= history.end_ms:
             self.go_live()
         elif replay.at_ms < history.start_ms:

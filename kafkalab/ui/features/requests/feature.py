@@ -115,7 +115,7 @@ class _Requests:
         )
 
     def add_row_actions(self) -> None:
-        for name, title, tip, lack in (
+        for name, title, tip, reason in (
             (
                 "requests.follow_record",
                 tr("Follow record"),
@@ -135,7 +135,7 @@ class _Requests:
                 tr("Select a request with a transactional id."),
             ),
         ):
-            why_not = partial(self._why_no_related, name, lack)
+            why_not = partial(self._why_no_related, name, reason)
             self._context.registry.add(
                 Action(
                     name,
@@ -153,8 +153,8 @@ class _Requests:
     def _why_no_list(self) -> str:
         return "" if self._context.stage.tab.built in self._views and self._snapshot else tr("Open the Requests page first.")
 
-    def _why_no_related(self, name: str, lack: str) -> str:
-        return "" if self._view is not None and name in self._view.trails else lack
+    def _why_no_related(self, name: str, reason: str) -> str:
+        return "" if self._view is not None and name in self._view.trails else reason
 
     def _show_related(self, name: str) -> None:
         if (view := self._view) is not None and name in view.trails:
