@@ -98,9 +98,11 @@ try-windows: $(STAMPS)/installers
 try-linux: $(STAMPS)/installers
 	$(BIN)/python packaging/linux/try_in_bare_root.py
 
-# Sequential even with -j, because each target uses all CPUs.
+# Sequential even with -j, because each target uses all CPUs. A failure does not stop the run, so that one long run finds all failures.
 everything:
-	for target in check docs test thorough simulate oracle oracle-previous try-windows; do $(MAKE) $$target || exit; done
+	@failed=; for target in check docs test thorough simulate oracle oracle-previous try-windows; do \
+		$(MAKE) $$target || failed="$$failed $$target"; done; \
+	if [ -n "$$failed" ]; then echo "Failed targets:$$failed" >&2; exit 1; fi
 
 $(STAMPS)/venv:
 	sh packaging/linux/make-venv.sh "$(VENV)"
