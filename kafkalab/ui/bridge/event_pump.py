@@ -30,6 +30,8 @@ IDLE_AFTER: Final = 60
 down any sooner would make them stutter.
 """
 NEWS_WAIT_S: Final = 5.0
+REST_FACTOR: Final = 3
+"""Each poll is followed by a pause of this multiple of its CPU time, up to the idle interval. This leaves time for input and painting."""
 
 
 class HubReader(Protocol):
@@ -68,6 +70,7 @@ class EventPump(QObject):
         self._reader = reader
         self._now_ms = now_ms
         self._quiet = 0
+        self._rest_until_s = 0.0
         self._timer = QTimer(self)
         self._timer.setTimerType(Qt.TimerType.PreciseTimer)
         self._timer.setInterval(PUMP_INTERVAL_MS)
@@ -102,20 +105,25 @@ class EventPump(QObject):
     def pump_once(self) -> None:
         """Poll once."""
         self.meter.end_frame()
+        started_s = time.thread_time()
         with self.meter.measure():
             events, levels, dropped = self._reader.drain(EVENTS_PER_FRAME_MAX)
             change = self.model.apply(events, levels, dropped, self._now_ms())
             if change:
                 self.changed.emit(change)
+        has_backlog = len(events) == EVENTS_PER_FRAME_MAX
+        rest_ms = 0 if has_backlog else min(int(REST_FACTOR * (time.thread_time() - started_s) * 1000), IDLE_INTERVAL_MS)
+        self._rest_until_s = time.monotonic() + rest_ms / 1000
         self._quiet = 0 if events else self._quiet + 1
         if self._quiet >= IDLE_AFTER:
             # Wake up one millisecond after the next sample is due.
-            self._timer.setInterval(IDLE_INTERVAL_MS - int(self._now_ms()) % IDLE_INTERVAL_MS + 1)
-        elif self._timer.interval() != PUMP_INTERVAL_MS:
-            self._timer.setInterval(PUMP_INTERVAL_MS)
+            self._timer.setInterval(max(IDLE_INTERVAL_MS - int(self._now_ms()) % IDLE_INTERVAL_MS + 1, rest_ms))
+        elif rest_ms > PUMP_INTERVAL_MS or self._timer.interval() != PUMP_INTERVAL_MS:
+            self._timer.setInterval(max(PUMP_INTERVAL_MS, rest_ms))
 
     def _on_telemetry(self) -> None:
-        if self.is_running and self._quiet >= IDLE_AFTER:
+        # Notifications queue up during a slow poll. Polling for each of them would queue even more and freeze the app.
+        if self.is_running and self._quiet >= IDLE_AFTER and time.monotonic() >= self._rest_until_s:
             self.pump_once()
 
 

@@ -7,6 +7,9 @@ import subprocess
 import sys
 import threading
 from collections.abc import Callable
+from functools import partial
+from itertools import count
+from types import SimpleNamespace
 
 import pytest
 from pytestqt.qtbot import QtBot
@@ -49,7 +52,25 @@ def test_the_pump_applies_telemetry_to_the_model(qtbot: QtBot) -> None:
     assert len(seen) == 1, "nothing new, nothing told"
 
 
-def test_the_pump_slows_down_while_nothing_happens(qtbot: QtBot) -> None:
+def test_notifications_that_queued_during_a_slow_poll_are_ignored(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    clock = SimpleNamespace(thread_time=partial(next, count(step=0.1)), monotonic=lambda: 0.0)
+    monkeypatch.setattr("kafkalab.ui.bridge.event_pump.time", clock)
+    hub, model = TelemetryHub(), ClusterModel()
+    pump = EventPump(hub.open_reader(), model, now_ms=lambda: 1.0)
+    for _ in range(IDLE_AFTER):
+        pump.pump_once()
+    pump.start()
+    hub.emit(NodePaused(at_ms=1.0, node_id=1, cause="you"))
+    pump._on_telemetry()
+    assert not model.timeline
+    clock.monotonic = lambda: IDLE_INTERVAL_MS / 1000
+    pump._on_telemetry()
+    assert len(model.timeline) == 1 and pump._timer.interval() == IDLE_INTERVAL_MS
+    pump.stop()
+
+
+def test_the_pump_slows_down_while_nothing_happens(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("time.thread_time", float)
     hub, model = TelemetryHub(), ClusterModel()
     pump = EventPump(hub.open_reader(), model, now_ms=lambda: 1.0)
     for _ in range(IDLE_AFTER):
