@@ -41,6 +41,8 @@ BURST_S: Final = 0.06
 """If the model updates since the last checkpoint have used this much CPU time, a checkpoint is taken even if the minimum interval has not
 elapsed. This can happen during a large failover.
 """
+CHECKPOINT_TIME_SHARE: Final = 0.03
+"""The largest fraction of time that taking checkpoints may use. For a very large model, a responsive app matters more than fast seeks."""
 BACKGROUND_FACTOR: Final = 5
 """While the window is minimized, the CPU time limits for a new checkpoint are multiplied by this factor."""
 PACK_S: Final = 0.003
@@ -89,6 +91,7 @@ class ModelHistory:
         self._unpacked: list[Checkpoint] = []
         self._noted: list[Event] = []
         self._late: dict[float, float] = {}
+        self._checkpoint_cost_ms = 0.0
         self._replay_s = 0.0
 
     @property
@@ -131,9 +134,7 @@ class ModelHistory:
         self._replay_s += thread_time() - began_s
         if events:
             self._record_late_events(events, before_ms)
-        gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
-        replay_s = self._replay_s / BACKGROUND_FACTOR if self.is_in_background else self._replay_s
-        if replay_s >= BURST_S or gap_ms >= (CHECKPOINT_GAP_MIN_MS if replay_s >= REPLAY_S else CHECKPOINT_GAP_MAX_MS):
+        if self._is_checkpoint_due():
             self.take_checkpoint()
         elif self._pack() or self.start_ms < self.recording.start_ms:
             self._trim()
@@ -153,10 +154,21 @@ class ModelHistory:
         """Take a snapshot of the live model. Call this immediately after applying a frame."""
         from kafkalab.ui.model.rewind.checkpoints import Checkpoint
 
+        started_s = thread_time()
         self.checkpoints.append(Checkpoint(self.live, self.end_ms))
+        self._checkpoint_cost_ms = (thread_time() - started_s) * 1000
         self._unpacked.append(self.checkpoints[-1])
         self._replay_s = 0.0
         self._trim()
+
+    def _is_checkpoint_due(self) -> bool:
+        gap_ms = self.end_ms - self.checkpoints[-1].at_ms if self.checkpoints else CHECKPOINT_GAP_MAX_MS
+        if gap_ms >= CHECKPOINT_GAP_MAX_MS:
+            return True
+        if self._checkpoint_cost_ms > gap_ms * CHECKPOINT_TIME_SHARE:
+            return False
+        replay_s = self._replay_s / BACKGROUND_FACTOR if self.is_in_background else self._replay_s
+        return replay_s >= (REPLAY_S if gap_ms >= CHECKPOINT_GAP_MIN_MS else BURST_S)
 
     def _pack(self) -> bool:
         """Continue compressing new checkpoints. More time is spent if several are waiting. Returns whether a checkpoint was completed."""

@@ -13,7 +13,7 @@ from kafkalab.engine.telemetry import events as ev
 from kafkalab.ui.features.recordings.differences import differences, value_words
 from kafkalab.ui.model.cluster import ClusterModel
 from kafkalab.ui.model.core.states import NodeState
-from kafkalab.ui.model.rewind.history import BACKGROUND_FACTOR, BURST_S, ModelHistory, Replay
+from kafkalab.ui.model.rewind.history import BACKGROUND_FACTOR, BURST_S, CHECKPOINT_TIME_SHARE, ModelHistory, Replay
 from tests.support.window.telemetry_samples import SampleCluster, TopicSpec
 
 
@@ -157,6 +157,15 @@ def test_a_minimized_window_takes_fewer_checkpoints(
     story: Story, monkeypatch: pytest.MonkeyPatch, is_in_background: bool, expected: int
 ) -> None:
     monkeypatch.setattr("kafkalab.ui.model.rewind.history.thread_time", partial(next, count(step=1.01 * BURST_S)))
+    monkeypatch.setattr("kafkalab.ui.model.rewind.history.CHECKPOINT_TIME_SHARE", float("inf"))
     story.history.is_in_background, before = is_in_background, len(story.history.checkpoints)
     story.run(2 * BACKGROUND_FACTOR * 50, step_ms=50)
     assert len(story.history.checkpoints) - before == expected
+
+
+def test_expensive_checkpoints_are_taken_less_often(story: Story, monkeypatch: pytest.MonkeyPatch) -> None:
+    cost_s, span_s = 2 * BURST_S, 15
+    monkeypatch.setattr("kafkalab.ui.model.rewind.history.thread_time", partial(next, count(step=cost_s)))
+    before = len(story.history.checkpoints)
+    story.run(span_s * 1000)
+    assert 1 < len(story.history.checkpoints) - before <= 1 + span_s * CHECKPOINT_TIME_SHARE / cost_s
