@@ -28,6 +28,7 @@ class Applications:
         self.by_name: Final[dict[str, Application]] = {}
         self._names_by_member_id: dict[str, str] = {}
         self._outlines: dict[str, tuple[object, ...]] = {}
+        self._inputs: dict[str, tuple[object, ...]] = {}  # each application's connections and members at the last update
         self._reported: set[str] = set()  # applications with a new summary or a newly closed connection
 
     def name_of(self, member: GroupMemberLevel) -> str:
@@ -77,10 +78,15 @@ class Applications:
         members = self._members_by_application(groups)
         for name in members if is_attached else connected:
             self._find_or_add(name)
+        affects_all = change.touches(Part.GROUPS, Part.TOPICS)
+        previous_inputs, self._inputs = self._inputs, {}
         for name, application in self.by_name.items():
             own = connected[name]
-            is_active = own or members[name] or application.is_running or name in reported
-            if not is_active and not change.touches(Part.GROUPS, Part.TOPICS):
+            inputs = self._inputs[name] = (*((connection.key, connection.level) for connection in own), *members[name])
+            if not affects_all and name not in reported and inputs == previous_inputs.get(name):
+                if application.is_running:
+                    application.seen_ms = now_ms
+                    update_rates(application, own, topics, now_ms)
                 update_lags(application, groups, self._names_by_member_id)
                 continue
             application.connections = tuple(connection.key for connection in own)

@@ -70,7 +70,8 @@ class LedgerBook:
 
     def __init__(self) -> None:
         self._counts: dict[str, LedgerLevel] = {}
-        self._troubled: dict[str, LedgerLevel] = {}  # topics where any count except ``acknowledged`` is nonzero
+        # For each kind of problem, the topics in which its count is nonzero.
+        self._troubled: dict[str, dict[str, LedgerLevel]] = {kind: {} for kind in (*PRODUCER_KINDS, *GROUP_KINDS)}
         self._entries: dict[TopicPartition, dict[str, list[LedgerEntry]]] = {}  # keyed by partition, then by entry kind
         self._found: dict[tuple[Scope, str], list[LedgerEntry]] = {}  # cache, because diagnoses repeat queries on each refresh
 
@@ -114,10 +115,10 @@ class LedgerBook:
 
     def troubles(self, scope: Scope, kind: str) -> dict[tuple[str, str], int]:
         """Break down a ledger count, such as lost records, by (topic, application or group id). Zero counts are omitted. The call is cheap
-        if the ledger has found no problems.
+        if the ledger has found no problems of this kind.
         """
         totals: Counter[tuple[str, str]] = Counter()
-        for topic, counts in self._rows(self._troubled, scope, kind):
+        for topic, counts in self._rows(self._troubled.get(kind, {}), scope, kind):
             if value := getattr(counts, kind):
                 totals[topic, counts.application if isinstance(counts, ProducerCounts) else counts.group] += value
         return totals
@@ -140,11 +141,12 @@ class LedgerBook:
         """Apply ledger state updates."""
         for key, level in kinds.of(LedgerKey):
             self._counts.pop(key.topic, None)
-            self._troubled.pop(key.topic, None)
             if level is not None:
                 self._counts[key.topic] = level
-                if _has_anomalies(level):
-                    self._troubled[key.topic] = level
+            for kind, troubled in self._troubled.items():
+                troubled.pop(key.topic, None)
+                if level is not None and _has_count(level, kind):
+                    troubled[key.topic] = level
             change.parts.add(Part.LEDGER)
         for entries_key, entries_level in kinds.of(LedgerEntriesKey):
             tp = TopicPartition(entries_key.topic, entries_key.partition)
@@ -156,7 +158,5 @@ class LedgerBook:
             change.touch_replica(tp)
 
 
-def _has_anomalies(level: LedgerLevel) -> bool:
-    return any(getattr(producer, kind) for producer in level.producers for kind in PRODUCER_KINDS) or any(
-        getattr(group, kind) for group in level.groups for kind in GROUP_KINDS
-    )
+def _has_count(level: LedgerLevel, kind: str) -> bool:
+    return any(getattr(counts, kind) for counts in (level.groups if kind in GROUP_KINDS else level.producers))
