@@ -100,7 +100,11 @@ class Ledger:
         for topic_id in report.deleted_topics:
             self._delete(topic_id)
         for log in report.leaders:
-            if (partition := self._partition(log.place)) is not None and partition.lineage.begin(report.node_id, log):
+            if (partition := self._partition(log.place)) is None:
+                continue
+            if partition.node_id < 0:
+                partition.lineage.unobserved_end = log.end_offset
+            if partition.lineage.begin(report.node_id, log):
                 partition.node_id = report.node_id
                 partition.writes.new_leader()
                 partition.readers.truncate(partition.lineage.leader.offset, log.end_offset)

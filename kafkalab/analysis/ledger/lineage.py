@@ -25,6 +25,8 @@ class Lineage:
         """The leader change that elected the current leader."""
         self.start_offset = 0
         self.deleted_ms = -1.0
+        self.unobserved_end = 0
+        """The end offset of the records that were written before the cluster started."""
         self.cut: tuple[tuple[int, int, int], ...] = ()
         """The offset ranges that were in the previous leader's log but are missing from the current leader's log, as (epoch, start,
         end).

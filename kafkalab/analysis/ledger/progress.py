@@ -96,7 +96,9 @@ class GroupProgress:
             return
         self.last_commit, self.is_reading = fact, True
         self._rewound_from = -1
-        if self._first_offset < 0:
+        # A consumer that kept running through a cluster restart may have fetched beyond this offset before the restart.
+        may_have_prefetched = fact.is_commit and fact.offset < self._lineage.unobserved_end
+        if self._first_offset < 0 and not may_have_prefetched:
             self._first_offset = self._position = fact.offset
 
     def gave(self, given: Given, *, is_new_consumer: bool) -> None:

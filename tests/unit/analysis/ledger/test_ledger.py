@@ -533,6 +533,17 @@ def test_a_reset_skips_until_the_group_goes_back(brokers: Brokers) -> None:
     assert brokers.group() == (0, 0)
 
 
+@pytest.mark.parametrize("epoch", [0, 1])
+@pytest.mark.parametrize(("kept_running", "skipped"), [(True, 0), (False, 6)])
+def test_records_fetched_before_a_cluster_restart_are_not_skipped(brokers: Brokers, epoch: int, kept_running: bool, skipped: int) -> None:
+    brokers.lead(1, epoch, [(0, 0)], 10)
+    brokers.ask(4, is_commit=kept_running)
+    brokers.write(10, 11, epoch=epoch)
+    brokers.give(10, 11, epoch=epoch)
+    brokers.ask(11, is_commit=True)
+    assert brokers.group() == (0, skipped)
+
+
 def test_records_that_are_deleted_first_are_skipped(brokers: Brokers) -> None:
     brokers.write(0, 30)
     brokers.ask(10)
