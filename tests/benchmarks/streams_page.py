@@ -35,9 +35,7 @@ def measure_layouts() -> None:
             picture.set_graph(graph_of(clues))
             spans_ms.append((time.perf_counter() - began) * 1000)
         figures = f"median {median(spans_ms):.1f} ms, longest {max(spans_ms):.1f} ms"
-        print(
-            f"{processors} processors in {parts} sub-topologies: {figures}; processor {(time.process_time() - used) * 1000 / SEEDS:.1f} ms"
-        )
+        print(f"{processors} processors in {parts} sub-topologies: {figures}; CPU {(time.process_time() - used) * 1000 / SEEDS:.1f} ms")
 
 
 def main() -> None:

@@ -33,7 +33,7 @@ def measure(command: list[str], runs: int) -> str:
         began = time.perf_counter()
         subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
         times.append(time.perf_counter() - began)
-    return f"{statistics.median(times):.3f} s ({(sum(os.times()[2:4]) - before) / runs:.3f} s of processor)"
+    return f"{statistics.median(times):.3f} s ({(sum(os.times()[2:4]) - before) / runs:.3f} s of CPU time)"
 
 
 def main() -> None:
