@@ -90,7 +90,9 @@ def _cluster_option_signature(
     ] = None,
     compose_service: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="With --compose: name of a broker service in the cluster to start (default: the first broker)."),
+        typer.Option(
+            metavar="NAME", help="With --compose: broker or registry service to start with its cluster (default: the first broker)."
+        ),
     ] = None,
     env_file: Annotated[
         list[Path] | None,

@@ -1081,10 +1081,6 @@
       <translation>{service} 서비스는 인스턴스 하나만 시작합니다.</translation>
     </message>
     <message>
-      <source>Container options</source>
-      <translation>컨테이너 옵션</translation>
-    </message>
-    <message>
       <source>ZooKeeper and registry variables</source>
       <translation>ZooKeeper 및 레지스트리 변수</translation>
     </message>
@@ -1095,6 +1091,14 @@
     <message>
       <source>The file {path} was not applied. To apply it, pass the directory that contains it to --compose.</source>
       <translation>{path} 파일은 적용되지 않습니다. 적용하려면 --compose에 해당 디렉터리를 지정하세요.</translation>
+    </message>
+    <message>
+      <source>Container options</source>
+      <translation>컨테이너 옵션</translation>
+    </message>
+    <message>
+      <source>Service {service} has an unknown field {field}. Did you mean {suggestion}?</source>
+      <translation>{service} 서비스에 알 수 없는 필드 {field}이(가) 있습니다. {suggestion}을(를) 의도하셨나요?</translation>
     </message>
     <message>
       <source>Config files in the image and volumes of {service} are ignored. Set the configs that you need with --config.</source>
@@ -1223,8 +1227,8 @@
       <translation>컨테이너에서만 접근할 수 있는 리스너</translation>
     </message>
     <message>
-      <source>Port {port} is used twice, so listener {listener} of {service} gets a free port.</source>
-      <translation>{port} 포트가 중복되어 {service} 서비스의 {listener} 리스너는 빈 포트를 사용합니다.</translation>
+      <source>Another listener uses port {port}, so listener {listener} of {service} gets a free port.</source>
+      <translation>다른 리스너가 {port} 포트를 사용하므로 {service} 서비스의 {listener} 리스너는 빈 포트를 사용합니다.</translation>
     </message>
     <message>
       <source>Listener {listener} cannot be opened because it depends on files or hosts that are only available in the containers. Set {keys} and any passwords with --config.</source>
@@ -1272,8 +1276,8 @@
       <translation>다음 서비스는 다른 Kafka 클러스터에 속하므로 시작하지 않습니다: {names}. --compose-service로 선택할 수 있습니다.</translation>
     </message>
     <message>
-      <source>KafkaLab runs one schema registry, so these services are not started: {names}.</source>
-      <translation>KafkaLab은 스키마 레지스트리를 하나만 실행하므로 다음 서비스는 시작하지 않습니다: {names}.</translation>
+      <source>KafkaLab runs one schema registry, so these services are not started: {names}. Select one with --compose-service.</source>
+      <translation>KafkaLab은 스키마 레지스트리를 하나만 실행하므로 다음 서비스는 시작하지 않습니다: {names}. --compose-service로 선택할 수 있습니다.</translation>
     </message>
   </context>
   <context>

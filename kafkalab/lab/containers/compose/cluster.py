@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import os
 import re
 from collections.abc import Mapping, Sequence
@@ -68,8 +69,8 @@ def read_compose(
     """Plan a cluster from Compose files, without starting it.
 
     :param given: the user's options. Any configs, topics, ports, hosts and Kafka version set here take precedence over the files.
-    :param service: the name of a broker service, which selects the cluster to start. Use it if the files define several clusters or use an
-        unrecognized image.
+    :param service: the name of a broker, ZooKeeper or registry service to start with its cluster. Use it if the files define several
+        clusters or registries, or use an unrecognized image.
     :param env_files: env files to read instead of the project's ``.env`` file.
     :raises ConfigError: if a file is invalid or has no cluster that can be started.
     :raises HostError: if the resulting options are invalid.
@@ -122,7 +123,7 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
             report.warn(warning)
         if service.replicas not in ("", "1"):
             report.warn(translatable("Only one replica of {service} is started.").format(service=service.name))
-        report.ignore(translatable("Container options"), *(name for name in service.fields if name not in _READ_FIELDS))
+        _report_ignored_fields(service, report)
         if service not in nodes:
             unused = (name for name in service.variables if name not in (*_ZOOKEEPER_PORTS, *_REGISTRY_PORTS, *_REGISTRY_LEVELS))
             report.ignore(translatable("ZooKeeper and registry variables"), *unused)
@@ -141,6 +142,15 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
         )
 
 
+def _report_ignored_fields(service: Service, report: Report) -> None:
+    ignored = [name for name in service.fields if name not in _READ_FIELDS]
+    report.ignore(translatable("Container options"), *ignored)
+    for name in ignored:
+        if not name.startswith("x-") and (similar := difflib.get_close_matches(name, _READ_FIELDS, 1, cutoff=0.85)):
+            text = translatable("Service {service} has an unknown field {field}. Did you mean {suggestion}?")
+            report.warn(text.format(service=service.name, field=name, suggestion=similar[0]))
+
+
 def _check_external_config(member: Member, report: Report) -> None:
     """Warn if a node's configs are stored in its container image or in a volume, because KafkaLab reads neither images nor volumes.
 
@@ -148,18 +158,23 @@ def _check_external_config(member: Member, report: Report) -> None:
     """
     service = member.service
     has_listeners = bool(member.values.keys() & {LISTENERS, ADVERTISED, "advertised.host.name"})
-    mounts_config = any(
-        re.search(r"(server|kafka|broker)[\w-]{0,9}\.properties|(redpanda|bootstrap)\.ya?ml", mount) for mount in service.mounts
-    )
-    if mounts_config or not (has_listeners or member.image.has_broker):
+    if _mounts_config(service) or not (has_listeners or member.image.has_broker):
         hints = " ".join([*member.values, member.variables.get("KAFKA_OPTS", ""), *service.mounts])
-        if not has_listeners and re.search(r"ssl|sasl|jaas|krb5|\.jks|certs|secret", hints.lower()):
+        if not has_listeners and re.search(r"ssl|sasl|jaas|krb5|\.jks|certs|certificate|secret", hints.lower()):
             raise ComposeError(
                 f"Service {service.name} appears to use TLS or SASL, but its listeners are defined in its image or in a volume. "
                 "Pass its server.properties to --config-file instead of using --compose."
             )
         text = translatable("Config files in the image and volumes of {service} are ignored. Set the configs that you need with --config.")
         report.warn(text.format(service=service.name))
+
+
+def _mounts_config(service: Service) -> bool:
+    """Whether a service mounts a broker config file, or a directory from which its command reads one."""
+    if any(re.search(r"(server|kafka|broker)[\w-]{0,9}\.properties|(redpanda|bootstrap)\.ya?ml", mount) for mount in service.mounts):
+        return True
+    directories = tuple(f"{path.rstrip('/')}/" for mount in service.mounts for path in mount.split(":") if path.startswith("/"))
+    return any(word.endswith(".properties") and word.startswith(directories) for word in script_of(service).split())
 
 
 def _node_ids(selection: Selection) -> dict[Member, int]:

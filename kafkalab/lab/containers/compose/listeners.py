@@ -111,7 +111,7 @@ def map_listeners(
             taken.add(listener.port)
             ports[listener.member][listener.name] = listener.port
         elif listener.port and listener.reach < Reach.INTERNAL:
-            text = translatable("Port {port} is used twice, so listener {listener} of {service} gets a free port.")
+            text = translatable("Another listener uses port {port}, so listener {listener} of {service} gets a free port.")
             report.warn(text.format(port=listener.port, listener=listener.name, service=listener.member.service.name))
     # The ports in this cluster-wide listener config are used for brokers that are added later.
     bound = [Named(name, host, ports[listener.member][name]) for name, listener in first.items()]

@@ -117,11 +117,13 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
     """
     project = replace(project, services=[as_kafka(service) for service in project.services])
     candidates = [Member.of(service) for service in project.services]
-    nodes = [member for member in candidates if member.service.name == service_name or _is_node(member)]
+    companion = next((member.service for member in candidates if member.service.name == service_name and _is_companion(member)), None)
+    broker_name = service_name if companion is None else _broker_of(companion, candidates)
+    nodes = [member for member in candidates if member.service.name == broker_name or _is_node(member)]
     nodes = nodes or [member for member in candidates if _NODE_NAME.fullmatch(member.service.name) and not member.image.is_redpanda]
-    first = _first_broker(project, nodes, service_name)
+    first = _first_broker(project, nodes, broker_name)
     profiles = project.profiles | (set() if _is_enabled(first.service, project.profiles) else set(first.service.profiles[:1]))
-    enabled = [service for service in project.services if service is first.service or _is_enabled(service, profiles)]
+    enabled = [service for service in project.services if service in (first.service, companion) or _is_enabled(service, profiles)]
     report.ignore(translatable("Services that are not enabled"), *(service.name for service in project.services if service not in enabled))
     nodes = [node for node in nodes if node.service in enabled]
     peers = _peers(first, enabled)
@@ -140,10 +142,27 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
     registries += [service for service in others if Image.parse(service.image).is_apicurio]
     bundles_registry = first.image.bundles_registry or (first.image.is_redpanda and not registries)
     registry = first.service if bundles_registry else next(iter(registries), None)
+    if companion in registries:
+        registry = companion
     if extra := [service.name for service in registries if service is not registry]:
-        text = translatable("KafkaLab runs one schema registry, so these services are not started: {names}.")
+        text = translatable(
+            "KafkaLab runs one schema registry, so these services are not started: {names}. Select one with --compose-service."
+        )
         report.warn(text.format(names=", ".join(extra)))
     return Selection(members, on_zookeeper, zookeepers, registry, others, foreign)
+
+
+def _is_companion(member: Member) -> bool:
+    """Whether a service is a ZooKeeper server or a schema registry rather than a Kafka node."""
+    return not _is_node(member) and (_is_zookeeper(member.service) or _is_registry(member.service) or member.image.is_apicurio)
+
+
+def _broker_of(companion: Service, candidates: Sequence[Member]) -> str | None:
+    """Return the name of a broker in the same cluster as a ZooKeeper server or a schema registry, or None if the file does not say."""
+    for node in filter(_is_node, candidates):
+        if services_at(node.quorum, [companion]) or services_at(_store_of(companion), [node.service]):
+            return node.service.name
+    return None
 
 
 def _first_broker(project: Project, nodes: Sequence[Member], service_name: str | None) -> Member:

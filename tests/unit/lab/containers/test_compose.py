@@ -300,3 +300,36 @@ def test_the_stored_format_of_nodes_is_readable(tmp_path: Path) -> None:
     nodes = '[{"node_id": 0, "roles": ["broker", "controller"], "ports": {"HOST": 7000}, "config": {"num.partitions": "2"}}]'
     options = from_json("a", f'{{"version": 1, "options": {{"data_dir": "{tmp_path.as_posix()}", "nodes": {nodes}}}}}'.encode()).options
     assert options is not None and options.nodes == (NodeOptions(0, BOTH, {"HOST": 7000}, {"num.partitions": "2"}),)
+
+
+@pytest.mark.parametrize(
+    ("service", "broker_port", "registry_port"), [("zk-b", 7002, 7003), ("registry", 7002, 7003), ("apicurio", 7001, 7004)]
+)
+def test_a_registry_or_zookeeper_service_selects_its_cluster(service: str, broker_port: int, registry_port: int) -> None:
+    services = {
+        "zk-a": {"image": "zookeeper"},
+        "zk-b": {"image": "zookeeper"},
+        "a": broker("7001:9092", zookeeper_connect="zk-a:2181"),
+        "b": broker("7002:9092", zookeeper_connect="zk-b:2181"),
+        "registry": {"image": "schema-registry", "ports": ["7003:8081"], "environment": {"SCHEMA_REGISTRY_KAFKA_BROKERS": "b:9092"}},
+        "spare": {"image": "schema-registry", "ports": ["7005:8081"]},
+        "apicurio": {"image": "apicurio/apicurio-registry-sql", "ports": ["7004:8080"]},
+    }
+    options = planned(service=service, **services).options
+    assert [node.ports for node in options.nodes if "broker" in node.roles] == [{"PLAINTEXT": broker_port}]
+    assert options.schema_registry_port == registry_port
+
+
+def test_a_config_file_in_a_mounted_directory_is_reported() -> None:
+    service = {**broker("7000:9092"), "command": "kafka-server-start.sh /config/node.properties"}
+    assert not planned(kafka={**service, "volumes": ["./config:/data"]}).report.warnings
+    (warning,) = planned(kafka={**service, "volumes": ["./etc:/config:ro"]}).report.warnings
+    assert warning.startswith("Config files in the image and volumes of kafka are ignored.")
+    with pytest.raises(ConfigError, match="appears to use TLS or SASL"):
+        planned(kafka={**service, "volumes": ["./etc:/config:ro", "./keys:/certificates"]})
+
+
+def test_a_misspelled_field_is_reported() -> None:
+    service = {"image": "apache/kafka", "enviroment": {"KAFKA_NUM_PARTITIONS": 3}, "networks": [], "x-environment": {}, "domainname": "a"}
+    (warning,) = planned(kafka=service).report.warnings
+    assert warning == "Service kafka has an unknown field enviroment. Did you mean environment?"
