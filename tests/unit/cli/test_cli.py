@@ -12,6 +12,7 @@ import pytest
 import typer
 
 from kafkalab.cli.cluster_options import NOTHING_GIVEN, read_options
+from kafkalab.version import __version__
 
 
 def python(*arguments: str) -> subprocess.CompletedProcess[str]:
@@ -76,7 +77,7 @@ def test_help_and_version_are_fast_and_complete() -> None:
     options = "--brokers --controllers --combined --port --data-dir --config --config-file --isolation --log-dirs --orders"
     for option in options.split():
         assert option in done.stdout
-    assert python("-m", "kafkalab", "--version").stdout.startswith("kafkalab 0.")
+    assert python("-m", "kafkalab", "--version").stdout == f"kafkalab {__version__}\n"
 
 
 def test_racks_are_given_as_a_list() -> None:
