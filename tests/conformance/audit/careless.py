@@ -6,7 +6,10 @@ from confluent_kafka import Consumer, Producer
 
 COMMON = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "billing"}
 
-consumer = Consumer({**COMMON, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False})
+# With fetch.min.bytes, fetches return several records even if the consumer keeps up, so committing each record is always wasteful.
+consumer = Consumer(
+    {**COMMON, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False, "fetch.min.bytes": 10_000}
+)
 producer = Producer(COMMON)
 consumer.subscribe(["orders"])
 while True:
