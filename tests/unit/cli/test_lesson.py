@@ -146,7 +146,7 @@ def test_a_lesson_is_done_from_a_terminal_with_kafkas_tools(terminal, tmp_path):
     assert "'kill'" in read_until(terminal, "'kil' is not valid here")
     assert read_until(terminal, "The correct answer is").endswith("Another broker serves them")
     terminal.stdin.write(f"\nrestart {old}\n")
-    read_until(terminal, "You have completed all steps")
+    read_until(terminal, "You have finished this lesson")
     assert terminal.wait(WAIT_S) == 0
     assert progress.LessonProgress(tmp_path / "progress.json").done and not os.listdir(tmp_path / "temporary")
 
