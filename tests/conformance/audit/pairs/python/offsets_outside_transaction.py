@@ -3,6 +3,7 @@
 import logging
 import os
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
@@ -16,6 +17,7 @@ def copy_orders(consumer: Consumer) -> None:
     producer = Producer({**COMMON, "transactional.id": f"billing-{os.environ['KAFKALAB_AUDIT_INSTANCE']}"})
     producer.init_transactions(TIMEOUT_S)
     consumer.subscribe(["orders"])
+    background = ThreadPoolExecutor(1)
     while True:
         if (order := consumer.poll(1)) is None or order.error():
             continue
@@ -23,7 +25,9 @@ def copy_orders(consumer: Consumer) -> None:
         producer.produce("invoices", order.value(), order.key())
         if not IS_BUGGY:
             offsets = [TopicPartition("orders", order.partition(), order.offset() + 1)]
-            producer.send_offsets_to_transaction(offsets, consumer.consumer_group_metadata(), TIMEOUT_S)
+            # In librdkafka 2.16, this call can block beyond its timeout if the group coordinator has just shut down.
+            sending = background.submit(producer.send_offsets_to_transaction, offsets, consumer.consumer_group_metadata(), TIMEOUT_S)
+            sending.result(TIMEOUT_S)
         producer.commit_transaction(TIMEOUT_S)
         if IS_BUGGY:
             consumer.commit(order, asynchronous=False)
@@ -33,5 +37,5 @@ while True:
     with closing(Consumer({**COMMON, "group.id": "billing", "auto.offset.reset": "earliest", "enable.auto.commit": False})) as consumer:
         try:
             copy_orders(consumer)
-        except KafkaException as error:
+        except (KafkaException, TimeoutError) as error:
             logging.warning("Restarting from the committed offsets: %s", error)
