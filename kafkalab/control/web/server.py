@@ -20,6 +20,8 @@ IDLE_TIMEOUT_S: Final = 60
 """The timeout after which an idle connection is closed. Time that the client spends sending headers or reading a response counts as
 idle.
 """
+_ACCEPT_ITERATIONS: Final = 2
+"""The number of event loop iterations between accepting a connection and the call to ``connection_made``."""
 _LOGGERS: Final = ("uvicorn.error", "uvicorn.access")
 
 _Peer = tuple[str, int]
@@ -104,8 +106,15 @@ class _Server(uvicorn.Server):
     async def main_loop(self) -> None:
         """Sleep until the server is stopped. Uvicorn's own loop wakes up ten times a second."""
         self._stop.setblocking(False)
-        await asyncio.get_running_loop().sock_recv(self._stop, 1)
+        loop = asyncio.get_running_loop()
+        await loop.sock_recv(self._stop, 1)
         self.force_exit = True
+        # Stop accepting connections, and finish setting up the accepted ones. asyncio leaks them if the server closes first.
+        for server in self.servers:
+            for listening in server.sockets:
+                loop.remove_reader(listening.fileno())
+        for _ in range(_ACCEPT_ITERATIONS):
+            await asyncio.sleep(0)
         self._connections.drop_all()
 
     def should_log(self, record: logging.LogRecord) -> bool:
