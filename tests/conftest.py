@@ -111,7 +111,10 @@ def _no_leaked_threads() -> Iterator[None]:
     """Fail a test that leaves threads running. Library threads (asyncio and Qt thread pools) are ignored."""
     before = set(threading.enumerate())
     yield
-    started = [thread for thread in threading.enumerate() if thread not in before and thread.name.startswith("kafkalab")]
+    # enumerate() includes a thread that a shared cluster is starting at this moment, which cannot be joined yet.
+    started = [
+        thread for thread in threading.enumerate() if thread not in before and thread.is_alive() and thread.name.startswith("kafkalab")
+    ]
     # Nodes shared between tests start disk threads on demand.
     nodes = any(thread.is_alive() and thread.name.startswith("kafkalab-node") for thread in before)
     leaked = [thread for thread in started if not (nodes and thread.name.startswith("kafkalab-disk"))]
