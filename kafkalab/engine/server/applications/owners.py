@@ -16,12 +16,17 @@ import psutil
 
 from kafkalab.engine.server.applications.process_names import is_worker, process_name
 from kafkalab.engine.server.applications.sockets import ClientSocket
+from kafkalab.engine.server.applications.time_budget import TimeBudget
+
+_WINDOWS_BUDGET: Final = TimeBudget()
 
 
 def find_owners(sockets: Collection[ClientSocket], known_pids: Sequence[int]) -> dict[ClientSocket, int]:
     """Return the pid for each socket whose process can be found. The processes in ``known_pids`` are searched first."""
     if sys.platform == "darwin":
         return search_processes(sockets, known_pids)
+    if sys.platform == "win32":
+        return search_within_budget(sockets, _WINDOWS_BUDGET)
     if sys.platform == "linux":
         # Some sandboxes and kernels do not provide socket diagnostics.
         with suppress(OSError):
@@ -48,6 +53,18 @@ def search_system_table(sockets: Collection[ClientSocket]) -> dict[ClientSocket,
         return {found: entry.pid for found, entry in _matching(psutil.net_connections("tcp"), sockets) if entry.pid}
     except (psutil.Error, OSError):
         return {}
+
+
+def search_within_budget(sockets: Collection[ClientSocket], budget: TimeBudget) -> dict[ClientSocket, int]:
+    """Search the system-wide connection table, unless recent lookups have used up the time budget.
+
+    On Windows, psutil holds the GIL while it reads the table. Under Wine, this takes a second for 200 sockets. Without a limit, the stalled
+    nodes would cause clients to reconnect, which would trigger more lookups.
+    """
+    if budget.remaining_s <= 0:
+        return {}
+    with budget.measure():
+        return search_system_table(sockets)
 
 
 def search_processes(sockets: Collection[ClientSocket], known_pids: Sequence[int]) -> dict[ClientSocket, int]:

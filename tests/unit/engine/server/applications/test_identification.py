@@ -14,8 +14,9 @@ from kafkalab.engine.faults.network import CLIENTS
 from kafkalab.engine.protocol.apis import ApiKey
 from kafkalab.engine.protocol.codec import encode_request
 from kafkalab.engine.server.applications.identification import Identification
-from kafkalab.engine.server.applications.owners import find_owners, search_processes
+from kafkalab.engine.server.applications.owners import find_owners, search_processes, search_within_budget
 from kafkalab.engine.server.applications.sockets import ClientSocket
+from kafkalab.engine.server.applications.time_budget import TimeBudget
 from kafkalab.engine.telemetry.identity import ClientIdentity, fallback_name
 from kafkalab.workload import traffic
 
@@ -34,6 +35,24 @@ def test_the_owner_of_a_socket_is_found(search: Callable[..., Any], host: str, t
         assert search({wanted}, [os.getpid()]) == {wanted: os.getpid()}
         client.close()
         assert find_owners({wanted}, []) == {}
+
+
+@pytest.mark.parametrize(("lookup_s", "lookups"), [(0.02, 1_000), (1.0, 59)])
+def test_lookups_are_skipped_only_if_they_are_slow(monkeypatch, lookup_s, lookups):
+    now_s = Mock(return_value=0.0)
+    budget = TimeBudget(now_s)
+    now_s.return_value = 3_600.0  # idle time must not increase the budget
+
+    def read_table(kind):
+        now_s.return_value += lookup_s
+        return []
+
+    net_connections = Mock(side_effect=read_table)
+    monkeypatch.setattr("psutil.net_connections", net_connections)
+    for _ in range(1_000):
+        search_within_budget(set(), budget)
+        now_s.return_value += 0.5
+    assert net_connections.call_count == lookups
 
 
 def identification_of(client_id: str, software: str, host: str, party: int, machine: Mock) -> Identification:

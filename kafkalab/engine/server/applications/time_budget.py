@@ -1,0 +1,35 @@
+"""Limits the time spent on process lookups, on systems where a lookup blocks all other threads."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Final
+
+BURST_S: Final = 3.0
+REFILL_RATE: Final = 0.1
+"""The fraction of the time that lookups may use after the initial burst."""
+
+
+class TimeBudget:
+    """A token bucket that holds seconds of lookup time. Not thread-safe."""
+
+    def __init__(self, now_s: Callable[[], float] = time.monotonic) -> None:
+        self._now_s = now_s
+        self._balance_s = BURST_S
+        self._updated_s = now_s()
+
+    @property
+    def remaining_s(self) -> float:
+        """The time available for lookups. It is negative if the last lookup exceeded the budget."""
+        return min(BURST_S, self._balance_s + (self._now_s() - self._updated_s) * REFILL_RATE)
+
+    @contextmanager
+    def measure(self) -> Iterator[None]:
+        """Subtract the duration of the ``with`` block from the budget."""
+        self._balance_s, self._updated_s = self.remaining_s, self._now_s()
+        try:
+            yield
+        finally:
+            self._balance_s -= self._now_s() - self._updated_s
