@@ -90,8 +90,14 @@ class GroupProgress:
             return range(0)
         return next((range(low, self._position) for low, high in self._given if low < self._position <= high), range(0))
 
-    def committed(self, fact: GroupOffset) -> None:
-        """Record the group's committed offset. Transactional commits are only seen when a consumer fetches the offset."""
+    def committed(self, fact: GroupOffset, *, has_fetched_offset: bool) -> None:
+        """Record the group's committed offset. Transactional commits are only seen when a consumer fetches the offset.
+
+        :param has_fetched_offset: whether the client has sent an OffsetFetch request for this group since the cluster started.
+        """
+        if not has_fetched_offset and self.last_given is None and self._first_offset < self._lineage.unobserved_end:
+            # This consumer was already running before the restart, so an offset that another client looked up is not its start position.
+            self._first_offset = self._position = -1
         if fact.offset < 0 or (self.last_commit is not None and self.last_commit.offset == fact.offset):
             return
         self.last_commit, self.is_reading = fact, True

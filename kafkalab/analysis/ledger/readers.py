@@ -100,7 +100,7 @@ class PartitionReaders:
             self._questions[key] = OffsetQuestion(fact, left.get(fact.connection, math.inf))
             _trim(self._questions, CONNECTIONS_MAX)
         if key not in self._questions or not self._questions[key].is_ambiguous:
-            self._groups[fact.group].committed(fact)
+            self._groups[fact.group].committed(fact, has_fetched_offset=key in self._questions)
             self._changed[fact.group] = None
 
     def _get_or_create_group(self, group: str) -> GroupProgress:

@@ -544,6 +544,14 @@ def test_records_fetched_before_a_cluster_restart_are_not_skipped(brokers: Broke
     assert brokers.group() == (0, skipped)
 
 
+@pytest.mark.parametrize(("committer", "skipped"), [("app", 0), ("tool", 6)])
+def test_after_a_cluster_restart_a_tool_causes_skipped_records_only_if_it_resets_the_offset(brokers, committer, skipped):
+    brokers.lead(1, 1, [(0, 0)], 10)
+    brokers.ask(4, client="tool")
+    brokers.ask(10, client=committer, is_commit=True)
+    assert brokers.group() == (0, skipped)
+
+
 def test_records_that_are_deleted_first_are_skipped(brokers: Brokers) -> None:
     brokers.write(0, 30)
     brokers.ask(10)
