@@ -18,6 +18,7 @@ from windows.wine import Program
 TESTS: Final = ("tests/unit/engine/log", "tests/unit/engine/server", "tests/unit/lab/java/test_workspace.py")
 LEFT_OUT: Final = "tests/unit/engine/log/test_crash.py"
 """This test module is skipped because it opens thousands of logs, which takes minutes under Wine."""
+NEEDS_SOCKET_OWNERS: Final = "tests/unit/engine/server/applications/test_identification.py::test_the_owner_of_a_socket_is_found"
 TOOLS: Final = frozenset({"hypothesis", "kazoo", "pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist"})
 """The development dependencies that these tests need."""
 PACKAGES: Final = wine.FOLDER / "test-packages"
@@ -50,7 +51,8 @@ def run(program: Path) -> None:
     # Disable bytecode caching. Otherwise, pytest would cache its rewritten copy of our plugin in the install directory, and the uninstaller
     # would leave that unknown file behind.
     variables = {"PYTHONPATH": f"Z:{PACKAGES}", "PYTHONDONTWRITEBYTECODE": "1"}
-    options = ("-q", "-n", str(os.cpu_count()), "--dist", "worksteal", f"--ignore={LEFT_OUT}")
+    options = ("-q", "-n", str(os.cpu_count()), "--dist", "worksteal", f"--ignore={LEFT_OUT}", f"--deselect={NEEDS_SOCKET_OWNERS}")
+    done("NOT TRIED: finding the process that owns a socket, because Wine 8 reports pid 0 for every connection")
     tests = Program(program / "python" / "python.exe", "-m", "pytest", *options, *TESTS, variables=variables, folder=folder)
     status = tests.end(TIMEOUT_S)
     # Wine exits with 0 when the process crashes.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import socket
+import sys
 from collections.abc import Callable
 from typing import Any
 from unittest.mock import Mock
@@ -21,7 +22,13 @@ from kafkalab.engine.telemetry.identity import ClientIdentity, fallback_name
 from kafkalab.workload import traffic
 
 
-@pytest.mark.parametrize("search", [find_owners, search_processes])
+def search_as_on_windows(sockets, known_pids):
+    if sys.platform == "darwin":
+        pytest.skip("reading the connection table requires root on macOS")
+    return search_within_budget(sockets, TimeBudget())
+
+
+@pytest.mark.parametrize("search", [find_owners, search_processes, search_as_on_windows])
 @pytest.mark.parametrize(("host", "target"), [("127.0.0.1", "127.0.0.1"), ("::1", "::1"), ("127.0.0.1", "::ffff:127.0.0.1")])
 def test_the_owner_of_a_socket_is_found(search: Callable[..., Any], host: str, target: str) -> None:
     if ":" in target and not socket.has_dualstack_ipv6():
