@@ -6,8 +6,8 @@ import sys
 
 import pytest
 
-needs_syncs_of_names = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no sync of names")
+needs_syncs_of_names = pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot fsync a directory")
 changes_files_during_sync = pytest.mark.skipif(
     sys.platform == "win32",
-    reason="Windows removes and replaces no file during its sync: the program waits for the sync, and this test does not end it",
+    reason="on Windows, deleting or replacing a file waits for its fsync, which this test never completes",
 )

@@ -41,7 +41,7 @@ def read(lab: Lab, topic: str, count: int, value: bytes, **settings: Any) -> Non
     consumer.close()
 
 
-@pytest.mark.skipif(not hasattr(os, "sendfile"), reason="this system has no sendfile: records are read and written")
+@pytest.mark.skipif(not hasattr(os, "sendfile"), reason="requires sendfile")
 @pytest.mark.parametrize("isolation_level", ["read_uncommitted", "read_committed"])
 def test_records_reach_a_consumer_by_sendfile_and_are_not_read_on_the_way(
     lab: Lab, topic: str, isolation_level: str, monkeypatch: pytest.MonkeyPatch

@@ -77,7 +77,7 @@ class JavaMachine:
 def java_machine(folder: Path) -> Iterator[JavaMachine]:
     """Set up a fake Java environment for this process and its children. The shortened jar list applies only to this process."""
     if sys.platform == "win32":
-        pytest.skip("the played Java is a script, and Windows starts only java.exe")
+        pytest.skip("the fake Java is a script, but Windows requires java.exe")
     machine = JavaMachine(folder)
 
     class Handler(BaseHTTPRequestHandler):

@@ -46,6 +46,6 @@ def test_a_large_log_is_renamed(tmp_path: Path) -> None:
     assert path.with_suffix(".old.log").stat().st_size == SIZE_MAX_BYTES + 1
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such folder")
+@pytest.mark.skipif(sys.platform == "win32", reason="this directory does not exist on Windows")
 def test_the_program_continues_without_a_log_file() -> None:
     assert run(Path("/dev/null/kafkalab.log"), subprocess.DEVNULL)[0] == "None"

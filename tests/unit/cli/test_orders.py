@@ -85,7 +85,7 @@ def test_every_command_is_a_text_command(host: ClusterHost) -> None:
         assert command.usage.startswith(command.verb) and hasattr(host, command.name)
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no SIGTERM that a process could obey")
+@pytest.mark.skipif(sys.platform == "win32", reason="a process cannot handle SIGTERM on Windows")
 def test_a_served_cluster_takes_text_commands_on_stdin(tmp_path: Path) -> None:
     command = [sys.executable, "-m", "kafkalab", "serve", "--port", "0", "--brokers", "2", "--controllers", "1", "--orders"]
     with subprocess.Popen(

@@ -78,7 +78,7 @@ def test_brokers_with_many_logs_wait_for_an_active_controller(
     assert [runner.spec.node_id for runner in cluster.lives] == [101, 102, 103, 1, 2, 3]
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="on this system no program can listen on a port that is held")
+@pytest.mark.skipif(sys.platform != "linux", reason="this system does not allow listening on a reserved port")
 def test_no_other_program_gets_a_port_once_it_is_planned(host: ClusterHost, cluster: FakeCluster, monkeypatch: pytest.MonkeyPatch) -> None:
     """Clusters that start concurrently must not choose the same port. Seconds can pass between choosing a port and binding it."""
     free: list[tuple[bool, bool]] = []

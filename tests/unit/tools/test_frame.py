@@ -151,7 +151,7 @@ def test_a_closed_pipe_is_no_failure() -> None:
     assert (done.returncode, done.stderr) == (0, b"")
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Ctrl+C needs a console there")
+@pytest.mark.skipif(sys.platform == "win32", reason="Ctrl+C requires a console on Windows")
 def test_a_tool_starts_without_heavy_modules_and_ends_quietly_on_ctrl_c(silent_server: socket.socket) -> None:
     # Children of a background test run inherit an ignored SIGINT.
     program = (

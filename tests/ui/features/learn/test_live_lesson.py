@@ -190,7 +190,7 @@ def test_a_mystery_hides_its_setup_and_survives_a_cluster_crash(qtbot: object, h
     caplog.clear()
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="only there does a variable move the window's settings")
+@pytest.mark.skipif(sys.platform != "linux", reason="the settings directory cannot be overridden on this system")
 def test_a_window_that_is_killed_in_a_lesson_leaves_no_process_and_no_directory(home: Path) -> None:
     (temporary := home / "tmp").mkdir()
     moved = {"TMPDIR": str(temporary), "XDG_CONFIG_HOME": str(home), "XDG_DATA_HOME": str(home), "QT_QPA_PLATFORM": "offscreen"}

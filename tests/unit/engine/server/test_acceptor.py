@@ -16,7 +16,7 @@ from .conftest import serving
 REQUEST = b"".join(codec.encode_request(ApiKey.METADATA, 9, 1, "me", {"topics": []}))
 WAIT_S = 10
 
-pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no limit of descriptors: there the event loop accepts")
+pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="on Windows, the event loop accepts connections")
 
 
 async def test_connections_wait_for_room_and_are_served_in_the_end() -> None:

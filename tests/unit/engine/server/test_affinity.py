@@ -17,7 +17,7 @@ from kafkalab.engine.server.affinity import CoreAffinity
 from kafkalab.engine.server.disk_worker import THREADS_MAX, DiskWorker
 from kafkalab.engine.server.neighbours import Neighbour
 
-on_linux = pytest.mark.skipif(sys.platform != "linux", reason="only Linux has the affinity of threads")
+on_linux = pytest.mark.skipif(sys.platform != "linux", reason="thread affinity requires Linux")
 
 
 @pytest.mark.parametrize(

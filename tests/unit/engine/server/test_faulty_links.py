@@ -422,9 +422,7 @@ def test_a_node_amid_its_first_request_is_known_when_the_link_is_cut(run: Callab
     run(scenario)
 
 
-@pytest.mark.skipif(
-    not hasattr(os, "sendfile") or sys.platform == "win32", reason="this system has no sendfile: records are read and written"
-)
+@pytest.mark.skipif(not hasattr(os, "sendfile") or sys.platform == "win32", reason="requires sendfile")
 @pytest.mark.parametrize("fault", [LinkFault(1, CLIENTS, is_cut=True), LinkFault(1, CLIENTS, delay_ms=5, jitter_ms=5)], ids=["cut", "late"])
 def test_records_that_were_leaving_from_a_file_arrive_whole(run: Callable[[Scenario], None], tmp_path: Path, fault: LinkFault) -> None:
     content = os.urandom(FILE_BYTES)

@@ -10,7 +10,7 @@ import pytest
 
 from kafkalab.lab.processes.signals import handle_signals
 
-pytestmark = pytest.mark.skipif(not hasattr(signal, "pthread_kill"), reason="this system sends no signals to threads")
+pytestmark = pytest.mark.skipif(not hasattr(signal, "pthread_kill"), reason="this system cannot send a signal to a thread")
 
 WAIT_S = 10.0
 

@@ -105,7 +105,7 @@ def test_a_file_that_appears_during_the_export_is_kept(tmp_path):
     assert (list(tmp_path.iterdir()), path.read_text()) == ([path], "mine")
 
 
-@pytest.mark.skipif(os.name == "nt", reason="Windows has no modes, and links need a privilege")
+@pytest.mark.skipif(os.name == "nt", reason="requires POSIX file modes and symbolic links")
 def test_a_replaced_file_keeps_its_mode_and_its_link(tmp_path):
     path, link = tmp_path / "a.jsonl", tmp_path / "link.jsonl"
     path.touch(0o600)

@@ -107,7 +107,7 @@ def test_a_truncated_log_gives_up_regions_above_the_cut_and_keeps_those_below(op
     log.abandon()
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="Windows removes no open file; brokers read the records there and send no regions")
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot delete open files, so brokers do not use file regions")
 def test_regions_of_deleted_segments_stay(open_log: OpenLog) -> None:
     log = open_log(segment_bytes=1 << 20, file_delete_delay_ms=0)
     for _ in range(100):

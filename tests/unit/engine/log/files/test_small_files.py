@@ -173,7 +173,7 @@ def test_the_lock_holder_can_describe_itself(tmp_path: Path) -> None:
     assert DirLock.holder(tmp_path) is None
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="there is one kind of lock there")
+@pytest.mark.skipif(sys.platform == "win32", reason="this system has only one kind of file lock")
 def test_the_directory_lock_is_compatible_with_apache_kafka(tmp_path: Path) -> None:
     # Take the same OS lock as Java's FileChannel.tryLock.
     program = "import fcntl, sys; file = open(sys.argv[1], 'r+'); fcntl.lockf(file, fcntl.LOCK_EX | fcntl.LOCK_NB)\n"

@@ -306,7 +306,7 @@ def test_a_file_error_takes_only_its_log_offline_and_the_log_returns_intact(hous
     manager.close(1)
 
 
-@pytest.mark.skipif(sys.platform == "win32", reason="on Windows a directory has the size of an empty file, and is taken for one")
+@pytest.mark.skipif(sys.platform == "win32", reason="on Windows, a directory has size 0 and looks like an empty file")
 def test_a_log_that_cannot_be_opened_at_the_start_is_left_out_alone(house: House) -> None:
     manager = house.open()
     for number in range(3):
