@@ -59,7 +59,7 @@ class ErrorEntry:
 
 _ACL: Final = "No ACL allows this operation for the client's principal, or an ACL denies it. Check with kafka-acls.sh --list."
 _START_REPLICAS: Final = translatable(
-    "Fewer replicas are in sync than min.insync.replicas. Start the brokers that are down, or lower that config."
+    "The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower that config."
 )
 _TOO_FEW: Final = translatable("{in_sync} in sync, min.insync.replicas is {min_insync_replicas}")
 _NO_COORDINATOR_TOPIC: Final = translatable("the internal topic {coordinator_topic} has not been created yet (online brokers: {brokers})")
@@ -70,14 +70,14 @@ _LEADER_REASONS: Final = (
     translatable("the partition has no leader; its replicas are {replicas}"),
 )
 _LEADER_EPOCH: Final = ErrorEntry(
-    translatable("the client sent leader epoch {sent_leader_epoch}, but the broker has {leader_epoch}"), advice=_FOLLOWS_METADATA
+    translatable("the client sent leader epoch {sent_leader_epoch}, but the broker is at epoch {leader_epoch}"), advice=_FOLLOWS_METADATA
 )
 _GENERATION: Final = ErrorEntry(
-    translatable("the member sent generation or epoch {sent_generation}, but the coordinator has {generation}"),
+    translatable("the member sent generation or epoch {sent_generation}, but the coordinator expects {generation}"),
     advice=translatable("The group has since rebalanced. Records whose offsets were not committed may be read again."),
 )
 _FENCED: Final = ErrorEntry(
-    translatable("the producer sent epoch {sent_producer_epoch}, but the coordinator has {producer_epoch}"),
+    translatable("the producer sent epoch {sent_producer_epoch}, but the coordinator expects epoch {producer_epoch}"),
     advice=translatable("A newer producer has the same transactional.id, or the transaction exceeded transaction.timeout.ms."),
     setting="transaction.timeout.ms",
 )
@@ -99,7 +99,7 @@ CATALOG: Final = {
         write_advice=_START_REPLICAS,
     ),
     "REQUEST_TIMED_OUT": ErrorEntry(
-        translatable("timed out after {timeout_ms} ms waiting for these in-sync replicas to catch up with the leader: {awaited}"),
+        translatable("timed out after {timeout_ms} ms waiting for these ISR members to catch up with the leader: {awaited}"),
         advice=translatable(
             "The request may still take effect. Check whether a node is down, paused or isolated, or the machine is overloaded."
         ),
@@ -160,9 +160,7 @@ CATALOG: Final = {
         translatable("the broker is still loading {coordinator_partition}"), translatable("the broker is not ready for this request yet")
     ),
     "MEMBER_ID_REQUIRED": ErrorEntry(translatable("a new member must rejoin with the member ID it was assigned")),
-    "REBALANCE_IN_PROGRESS": ErrorEntry(
-        translatable("group {group} is rebalancing after generation {generation}, and members must rejoin")
-    ),
+    "REBALANCE_IN_PROGRESS": ErrorEntry(translatable("group {group} is rebalancing, so members of generation {generation} must rejoin")),
     "UNKNOWN_MEMBER_ID": ErrorEntry(
         translatable("the client is not a member of group {group} (members: {members})"),
         translatable("group {group} is unknown to the coordinator"),
@@ -198,8 +196,8 @@ CATALOG: Final = {
         setting="transaction.timeout.ms",
     ),
     "INVALID_TXN_STATE": ErrorEntry(translatable("the transaction is in state {transaction_state}")),
-    "CONCURRENT_TRANSACTIONS": ErrorEntry(translatable("the previous transaction state change is still being written")),
-    "UNSTABLE_OFFSET_COMMIT": ErrorEntry(translatable("an open transaction has committed an offset for this partition")),
+    "CONCURRENT_TRANSACTIONS": ErrorEntry(translatable("the previous change to the transaction's state is still being written")),
+    "UNSTABLE_OFFSET_COMMIT": ErrorEntry(translatable("an open transaction has a pending offset commit for this partition")),
     **dict.fromkeys(
         (f"{resource}_AUTHORIZATION_FAILED" for resource in ("TOPIC", "GROUP", "CLUSTER", "TRANSACTIONAL_ID")),
         ErrorEntry(
@@ -277,7 +275,7 @@ def advice_of(given: GivenError, default: str = "") -> str:
     if advice := _entry_of(given).advice or default:
         return advice
     if given.is_routine:
-        return translatable("This is a normal step of the protocol, which the client library handles.")
+        return translatable("This error is a normal part of the protocol, and the client library handles it.")
     known = Errors.__members__.get(given.error)
     if known is not None and known.retriable:
         return translatable("Clients retry after this error.")

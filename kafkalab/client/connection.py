@@ -158,7 +158,7 @@ class ClientConnection:
         version = self.version(api_key, version_max)
         name = API_SPECS[api_key].name
         if version is None:
-            text = translatable("The broker at {address} does not support {api} in any version that KafkaLab supports.")
+            text = translatable("KafkaLab and the broker at {address} have no {api} version in common.")
             raise Unsupported(text.format(address=self._name, api=name))
         try:
             if time.monotonic() >= self._login_due_at:

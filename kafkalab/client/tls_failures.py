@@ -8,24 +8,24 @@ from typing import Final
 from kafkalab.engine.common.texts import translatable
 
 _WRONG_HOST: Final = translatable(
-    "The certificate of {address} does not match the host name. Connect using a name listed in the certificate."
+    "The certificate presented by {address} does not match the host name. Connect using a name listed in the certificate."
 )
 _UNTRUSTED: Final = translatable(
-    "The certificate of {address} was issued by an unknown CA. Add the CA to the trust store (ssl.truststore.location)."
+    "The certificate presented by {address} was issued by an unknown CA. Add the CA to the trust store (ssl.truststore.location)."
 )
 _WEAK: Final = translatable(
-    "The certificate of {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a "
-    "SHA-256 signature and a 2048-bit key."
+    "The certificate presented by {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires "
+    "at least a SHA-256 signature and a 2048-bit key."
 )
 _NO_TLS: Final = translatable("{address} does not use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT.")
 _REFUSED: Final = translatable("{address} does not accept this client's certificate ({reason}). Check ssl.keystore.location.")
 _OTHER: Final = translatable("The TLS handshake with {address} failed: {reason}")
 
 _BY_VERIFY_CODE: Final = {
-    9: translatable("The certificate of {address} is not valid yet. Check the system clocks."),
+    9: translatable("The certificate presented by {address} is not valid yet. Check the system clocks."),
     10: translatable(
-        "The certificate of {address} or its CA certificate has expired. Unlike Java, KafkaLab also checks expiration dates in "
-        "the trust store."
+        "Either the certificate presented by {address} or its CA certificate has expired. Unlike Java, KafkaLab also checks "
+        "expiration dates in the trust store."
     ),
     **dict.fromkeys((66, 67, 68), _WEAK),
     **dict.fromkeys((2, 18, 19, 20, 21), _UNTRUSTED),

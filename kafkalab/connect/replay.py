@@ -146,7 +146,7 @@ class ConnectReplay:
         name, task, topic = found[1] or found[2] or found[5], int(found[3] or -1), found[4]
         if topic:
             (self._topics[name].discard if value is None else self._topics[name].add)(topic)
-            return None if value is None else _Kept(place._replace(connector=name, what=translatable("topic used"), detail=topic))
+            return None if value is None else _Kept(place._replace(connector=name, what=translatable("started using topic"), detail=topic))
         if value is None:
             self._statuses[name].pop(task, None)
             return None

@@ -142,7 +142,7 @@ class PartitionComparison:
         """
         target_offset = self._advance_to(offset)
         if self._index >= self.transfer.bookmark.copied:
-            text = translatable("{partition}: the target does not have the source's record at offset {offset}.")
+            text = translatable("{partition}: the source record at offset {offset} is missing from the target.")
             raise SidesDiffer(text.format(partition=self.transfer.partition, offset=offset))
         target_batch, self._index = self._target_batch, self._index + 1
         if target_batch is None or self._index <= self._target_index:

@@ -91,7 +91,7 @@ def find_differences(topic: CopiedTopic, comparison: PartitionComparison, source
             yield from _key_differences(comparison.transfer, source, target, may_have_expired=may_have_expired)
     elif surplus < 0:
         text = translatable(
-            "{partition}: records that still exist on the source have been deleted from the target ({count:,}). Check the target's "
+            "{partition}: the target is missing records that still exist on the source ({count:,} deleted). Check the target's "
             "retention settings, delete the target topic and copy again."
         )
         yield Difference(text.format(partition=partition, count=-surplus), is_problem=True)
@@ -140,8 +140,8 @@ def _key_differences(transfer: PartitionTransfer, source: range, target: range, 
         yield Difference(text.format(partition=partition, count=len(stale), key=_key_text(min(stale))), is_problem=not may_have_expired)
     if missing:
         text = translatable(
-            "{partition}: keys that still exist on the source have been deleted from the target ({count:,}, for example {key}). Check the "
-            "target's retention settings, delete the target topic and copy again."
+            "{partition}: the target is missing keys that still exist on the source ({count:,} deleted, for example {key}). Check the"
+            " target's retention settings, delete the target topic and copy again."
         )
         yield Difference(text.format(partition=partition, count=len(missing), key=_key_text(min(missing))), is_problem=True)
 

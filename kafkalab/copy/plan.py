@@ -123,7 +123,7 @@ class CopiedTopic:
         if self.target_id is None:
             text = translatable("{topic}: create the topic (partitions: {partitions}, replicas: {replicas})")
         elif self.is_continued:
-            text = translatable("{topic}: resume an earlier copy operation")
+            text = translatable("{topic}: resume the previous copy")
         else:
             text = (
                 translatable("{topic}: append to the existing topic")

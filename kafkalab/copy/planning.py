@@ -126,7 +126,7 @@ class _Planner:
         skipped = service_topics(available).intersection(names).difference(self._options.topics)
         if skipped:
             self._note(
-                translatable("Service topics (such as _schemas) are skipped unless you name them exactly: {topics}"),
+                translatable("Topics used by services (such as _schemas) are skipped unless you specify their exact names: {topics}"),
                 topics=", ".join(sorted(skipped)),
             )
         return [name for name in names if name not in skipped]
@@ -206,8 +206,8 @@ class _Planner:
         count = sum(map(len, untracked.values()))
         if any(self._overlaps(partition, topic.ranges[partition], offsets) for partition, offsets in untracked.items() if offsets):
             text = translatable(
-                "{topic} already has records on the target (up to {count:,}), including some that you selected, and there is no "
-                "saved progress to resume from. Appending would duplicate them. Delete the target topic, or select only newer "
+                "{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. Some of "
+                "the selected records are already there and would be duplicated. Delete the target topic, or select only newer "
                 "records with --since."
             )
             raise CopyError(text.format(topic=topic.name, count=count))

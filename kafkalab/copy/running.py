@@ -155,7 +155,9 @@ class _CopyRun:
                 text = translatable("{partition}: records sent but not acknowledged by the target: {count:,}")
                 report.notes.append(text.format(partition=partition, count=bookmark.next_count))
             if bookmark.missed:
-                text = translatable("{partition}: the source deleted records before they were copied. Offsets missed: {count:,}")
+                text = translatable(
+                    "{partition}: records were deleted from the source before they could be copied. Offsets skipped: {count:,}"
+                )
                 report.problems.append(text.format(partition=partition, count=bookmark.missed))
         return report
 
@@ -243,7 +245,7 @@ class _CopyRun:
             is_created = is_new or any(bookmark.is_created for bookmark in bookmarks.values())
             if unmarked := [partition for partition in topic.ranges if partition not in bookmarks]:
                 if not topic.resumed.isdisjoint(unmarked):
-                    raise ClientError(translatable("The saved copy progress was deleted from the target after the plan was created."))
+                    raise ClientError(translatable("The progress saved on the target was deleted after this copy was planned."))
                 producer = target.retry(lambda: checked(target.send(None, ApiKey.INIT_PRODUCER_ID, {"transactional_id": None})))
                 for partition, offsets in retry_on_new(target, lambda: log_ranges(target, unmarked)).items():
                     start, identity = topic.ranges[partition].start, (producer.producer_id, producer.producer_epoch)
@@ -308,7 +310,8 @@ class _CopyRun:
                     restored.add(topic.name)
                 except ClientError as error:
                     text = translatable(
-                        "{topic}: temporary configs may still be set: {configs} ({error}). Run the copy again to restore them."
+                        "{topic}: temporary configs may still be set: {configs} ({error}). Run the copy again to restore the original"
+                        " values."
                     )
                     configs = config_text({key: ANY_TIMESTAMP[key] for key in topic.restore})
                     self._report.problems.append(text.format(topic=topic.name, configs=configs, error=error))
@@ -350,7 +353,7 @@ class _CopyRun:
             gone = translatable(
                 "{topic}: some records ({count:,}) could not be verified because they were deleted or compacted after copying."
             )
-            aborted = translatable("{topic}: skipped records from aborted transactions: {count:,}")
+            aborted = translatable("{topic}: records skipped because their transactions were aborted: {count:,}")
             counts = {gone: sum(result.transfer.bookmark.copied for result in own) - equal, aborted: sum(result.aborted for result in own)}
             self._report.notes += [text.format(topic=topic.name, count=count) for text, count in counts.items() if count]
             self._report_differences(topic, own)

@@ -68,7 +68,7 @@ def import_schemas(plan: CopyPlan, is_cancelled: Callable[[], bool], on_imported
     for version in plan.schemas:
         target.import_version(version)
         on_imported()
-    text = translatable("Some records use the schema GUID {guid}, but the target registry has assigned another GUID to that schema.")
+    text = translatable("Some records use the schema GUID {guid}, but that schema has a different GUID in the target registry.")
     return [text.format(guid=guid) for guid in sorted(plan.schema_guids) if target.id_of(guid) is None]
 
 
@@ -220,7 +220,7 @@ class _SchemaPlanner:
         # Imports skip the compatibility check, so do not add versions to a subject that has a different version history on the target.
         for number in self._target.numbers(subject):
             if (original := self._source.version(subject, number)) is None or not self._is_on_target(original):
-                text = translatable("{subject}: version {version} on the target does not have the same schema and ID as on the source.")
+                text = translatable("{subject}: the schema or ID for version {version} differs between the source and the target.")
                 return text.format(subject=subject, version=number)
         if (mode := self._target.mode(subject)).startswith("READONLY"):
             return translatable("{subject}: the target registry is in read-only mode.").format(subject=subject)

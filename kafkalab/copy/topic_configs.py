@@ -250,5 +250,5 @@ class ConfigPlanner:
                 topic.suspended[key] = relaxed
                 topic.restore[key] = overrides.get(key)
         if topic.suspended:
-            text = translatable("{topic}: to preserve timestamps, these configs are set only while records are copied: {configs}")
+            text = translatable("{topic}: these configs are set temporarily during the copy to preserve timestamps: {configs}")
             self._note(topic, text, configs=config_text(topic.suspended))

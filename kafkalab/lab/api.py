@@ -95,7 +95,7 @@ class Lab(LocalCluster):
         # Check for a trailing slash before converting to Path, which would drop it. Otherwise, the path of a nonexistent directory would be
         # mistaken for a file name.
         if record is not None and (not os.path.basename(record) or os.path.isdir(record)):
-            text = translatable("record must be a file path, such as run.kafkalab, but {path!r} is a directory.")
+            text = translatable("The record argument must be a file path, such as run.kafkalab, but {path!r} is a directory.")
             raise HostError(text.format(path=os.fspath(record)))
         check_types(HostError, bool, control=control, record_contents=record_contents, identify_processes=identify_processes)
         check_types(HostError, bool, schema_registry=False if schema_registry is None else schema_registry)

@@ -68,7 +68,7 @@ class BrokerRemoval:
         self._plan()
         for key in _REPLICATION_FACTORS:
             if int(settings[key]) > left:
-                text = translatable("{setting} is {value}, so topics could not be created with fewer brokers. Add a broker first.")
+                text = translatable("{setting} is {value}, so topic creation would fail with fewer brokers. Add a broker first.")
                 raise HostError(text.format(setting=key, value=settings[key]))
         if active_controller(self._hub.levels())[0] < 0:
             raise HostError(

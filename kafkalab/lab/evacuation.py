@@ -40,7 +40,9 @@ def plan_evacuation(broker_id: int, levels: Levels, running: Collection[int]) ->
     for key, level in sorted(partitions_on(broker_id, levels).items(), key=lambda item: (item[0].topic.startswith("__"), item[0])):
         partition, target = TopicPartition(key.topic, key.partition), targets[key]
         if not any(replica in running for replica in (*level.isr, *level.elr)):
-            text = translatable("No running broker has all records of {partition}. Restart its brokers first, or delete the topic.")
+            text = translatable(
+                "No running broker has a complete copy of {partition}. Restart the brokers that host it first, or delete the topic."
+            )
             raise HostError(text.format(partition=partition))
         if broker_id not in target:
             continue

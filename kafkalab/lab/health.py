@@ -105,7 +105,7 @@ def why_no_leader(cluster: ClusterSnapshot, topic: str, partition: int, other_th
     if state.leader == other_than:
         return translatable("broker {node_id} is still the leader").format(node_id=state.leader)
     if not any(node.node_id == state.leader and node.is_running for node in cluster.nodes):
-        return translatable("broker {node_id} is not running and has not been replaced").format(node_id=state.leader)
+        return translatable("broker {node_id} is not running, and no new leader has been elected").format(node_id=state.leader)
     replica = state.replica_states.get(state.leader)
     if replica is None or not replica.is_leader:
         return translatable("broker {node_id} was elected but is not serving as the leader yet").format(node_id=state.leader)

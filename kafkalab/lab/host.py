@@ -693,7 +693,7 @@ class LocalCluster(RecordedCommands, ClusterInterface):
         try:
             directory = OwnedTemporaryDirectory()
         except OSError as e:
-            text = translatable("A temporary directory cannot be created: {error}. Free some space, or set TMPDIR to another directory.")
+            text = translatable("Cannot create a temporary directory: {error}. Free some space, or set TMPDIR to another directory.")
             raise HostError(text.format(error=e.strerror or e)) from e
         self._temporary_directories.append(directory)
         return directory.path

@@ -128,7 +128,9 @@ class ClusterMigration:
 
         def choose(modes: ClusterModes) -> MigrationMove | None:
             if is_final(modes):
-                raise HostError(translatable("The migration is finalized. Metadata changes are no longer written to ZooKeeper."))
+                raise HostError(
+                    translatable("The migration has already been finalized. Metadata changes are no longer written to ZooKeeper.")
+                )
             return next_move_back(modes)
 
         self._run(choose, one_step, timeout)

@@ -149,7 +149,7 @@ def read_outline(path: Path) -> list[SourceSection]:
 
 
 def _not_closed(path: Path, block: SourceBlock) -> LessonError:
-    return LessonError(path, block.line, translatable("This code block is not closed. Add a line with ``` at its end."))
+    return LessonError(path, block.line, translatable("This code block is not closed. Add a closing ``` line."))
 
 
 def _no_title(path: Path, line: int) -> LessonError:

@@ -143,7 +143,7 @@ def _check_translation(source: SourceFile, words: SourceFile) -> None:
             raise LessonError(
                 words.path,
                 section.choices[0].line,
-                translatable("The translation marks a different answer as correct than the original lesson does."),
+                translatable("The translation and the original lesson mark different answers as correct."),
             )
 
 
@@ -232,7 +232,7 @@ class SectionReader:
                 raise LessonError(
                     path,
                     lines[part],
-                    translatable("'{key}:' also needs '{other}:' in the same step. Add the missing line.").format(key=part, other=needed),
+                    translatable("'{key}:' requires '{other}:' in the same step. Add the missing line.").format(key=part, other=needed),
                 )
         for part, other in _EXCLUDES:
             if part in lines and other in lines:
@@ -240,7 +240,9 @@ class SectionReader:
                     path, lines[part], translatable("'{key}:' cannot be combined with '{other}:'.").format(key=part, other=other)
                 )
         if ("Question" in lines or section.choices) and ("Question" not in lines or len(section.choices) < 2 or len(section.right) != 1):
-            text = translatable("Write 'Question:', then two or more choices with '- [ ]'. Mark the correct choice with '- [x]'.")
+            text = translatable(
+                "Write 'Question:', followed by two or more choices that start with '- [ ]'. Mark the correct choice with '- [x]'."
+            )
             raise LessonError(path, lines.get("Question") or section.choices[0].line, text)
         if sum(key == "unexpected" for _, key, _ in section.entries) != len(section.labelled("Unexpected")):
             text = translatable(

@@ -163,7 +163,7 @@ def read_reading(words: Sequence[Phrase], names: Names) -> LessonReading:
         return words[0].parts[0]
     is_new = bool(words) and str(words[0]) == NEW
     if len(words) <= is_new:
-        raise ValueError(translatable("The condition does not say which value to check. Example: leader orders-0"))
+        raise ValueError(translatable("The condition must specify a value to check, for example: leader orders-0"))
     name, arguments = str(words[is_new]), tuple(words[is_new + 1 :])
     may_be_remembered = not is_new and not arguments
     # Names defined by ``remember`` take precedence over built-in names, so that a new built-in name cannot break existing lessons.

@@ -50,7 +50,7 @@ def parse_time(text: str, now_ms: int, zone: tzinfo | None = None) -> int:
     except (ValueError, OverflowError, OSError):
         found_ms = None
     if found_ms is None:
-        message = translatable("“{text}” is not a time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
+        message = translatable("“{text}” is not a valid time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.")
         raise TimeError(message.format(text=text.strip()))
     # Clamp to 0, because negative timestamps have special meanings in Kafka's protocol.
     return max(0, found_ms)

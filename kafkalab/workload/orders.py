@@ -98,7 +98,7 @@ class ClientOrders:
         self._put(ProgramSpec(name, "consumer", topic), settings, stopped=stopped)
 
     @command(
-        translatable("Change the configs of {name}"),
+        translatable("Change configs for {name}"),
         title=translatable("Client configs"),
         tip=translatable("The client shuts down gracefully and restarts with the new values."),
     )

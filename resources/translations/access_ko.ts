@@ -105,7 +105,7 @@
       <translation>호스트</translation>
     </message>
     <message>
-      <source>an IP address; empty for all</source>
+      <source>an IP address, or empty for all hosts</source>
       <translation>IP 주소 (비워 두면 전체)</translation>
     </message>
     <message>
@@ -229,7 +229,7 @@
   <context>
     <name>kafkalab/ui/features/access/verdicts.py</name>
     <message>
-      <source>none of the resource's ACLs allows it</source>
+      <source>no ACL on the resource allows it</source>
       <translation>리소스에 이를 허용하는 ACL이 없음</translation>
     </message>
     <message>
@@ -241,7 +241,7 @@
       <translation>노드가 ACL을 아직 불러오지 않음</translation>
     </message>
     <message>
-      <source>Clients first need the Describe permission, and usually also Read or Write. Granting Read or Write also grants Describe.</source>
+      <source>Clients need the Describe permission, and usually Read or Write as well. Read and Write both imply Describe.</source>
       <translation>클라이언트에는 먼저 Describe가, 이어서 보통 Read나 Write가 필요합니다. Read와 Write에는 Describe가 포함됩니다.</translation>
     </message>
     <message>
@@ -261,7 +261,7 @@
       <translation>이 ACL이 있는 동안에는 요청이 거부됩니다: {acl}</translation>
     </message>
     <message>
-      <source>During startup, a controller only accepts requests from super.users. Add the broker and controller principal to that config.</source>
+      <source>During startup, a controller only accepts requests from super.users. Add the principal that the brokers and controllers use to that config.</source>
       <translation>시작 중인 컨트롤러는 super.users의 요청만 처리합니다. 브로커와 컨트롤러의 주체를 여기에 넣으세요.</translation>
     </message>
     <message>

@@ -210,7 +210,7 @@
       <translation>오프셋 {offset} 페치</translation>
     </message>
     <message>
-      <source>fetched {first}-{last}</source>
+      <source>fetched offsets {first}-{last}</source>
       <translation>{first}-{last} 페치</translation>
     </message>
     <message>
@@ -325,7 +325,7 @@
   <context>
     <name>kafkalab/analysis/error_catalog.py</name>
     <message>
-      <source>Fewer replicas are in sync than min.insync.replicas. Start the brokers that are down, or lower that config.</source>
+      <source>The number of in-sync replicas is below min.insync.replicas. Start the brokers that are down, or lower that config.</source>
       <translation>동기화된 복제본이 min.insync.replicas보다 적습니다. 중지된 브로커를 시작하거나 이 설정을 낮추세요.</translation>
     </message>
     <message>
@@ -353,11 +353,11 @@
       <translation>파티션에 리더 없음, 복제본은 {replicas}</translation>
     </message>
     <message>
-      <source>the client sent leader epoch {sent_leader_epoch}, but the broker has {leader_epoch}</source>
+      <source>the client sent leader epoch {sent_leader_epoch}, but the broker is at epoch {leader_epoch}</source>
       <translation>클라이언트가 보낸 리더 에포크는 {sent_leader_epoch}, 브로커의 값은 {leader_epoch}</translation>
     </message>
     <message>
-      <source>the member sent generation or epoch {sent_generation}, but the coordinator has {generation}</source>
+      <source>the member sent generation or epoch {sent_generation}, but the coordinator expects {generation}</source>
       <translation>멤버가 보낸 세대 또는 에포크는 {sent_generation}, 코디네이터의 값은 {generation}</translation>
     </message>
     <message>
@@ -365,7 +365,7 @@
       <translation>그사이 그룹이 리밸런스되었습니다. 오프셋이 커밋되지 않은 레코드는 다시 읽힐 수 있습니다.</translation>
     </message>
     <message>
-      <source>the producer sent epoch {sent_producer_epoch}, but the coordinator has {producer_epoch}</source>
+      <source>the producer sent epoch {sent_producer_epoch}, but the coordinator expects epoch {producer_epoch}</source>
       <translation>프로듀서가 보낸 에포크는 {sent_producer_epoch}, 코디네이터의 값은 {producer_epoch}</translation>
     </message>
     <message>
@@ -385,7 +385,7 @@
       <translation>배치가 기록된 뒤 ISR이 줄었습니다. 멱등성이 없으면 재시도할 때 중복 기록됩니다.</translation>
     </message>
     <message>
-      <source>timed out after {timeout_ms} ms waiting for these in-sync replicas to catch up with the leader: {awaited}</source>
+      <source>timed out after {timeout_ms} ms waiting for these ISR members to catch up with the leader: {awaited}</source>
       <translation>{timeout_ms} ms 후에도 리더보다 뒤처진 ISR 복제본: {awaited}</translation>
     </message>
     <message>
@@ -497,7 +497,7 @@
       <translation>새 멤버는 할당받은 멤버 ID로 다시 참여해야 함</translation>
     </message>
     <message>
-      <source>group {group} is rebalancing after generation {generation}, and members must rejoin</source>
+      <source>group {group} is rebalancing, so members of generation {generation} must rejoin</source>
       <translation>{group} 그룹이 세대 {generation} 이후 리밸런스 중이므로 다시 참여해야 함</translation>
     </message>
     <message>
@@ -553,11 +553,11 @@
       <translation>트랜잭션이 {transaction_state} 상태임</translation>
     </message>
     <message>
-      <source>the previous transaction state change is still being written</source>
+      <source>the previous change to the transaction's state is still being written</source>
       <translation>트랜잭션의 이전 변경을 아직 기록하는 중</translation>
     </message>
     <message>
-      <source>an open transaction has committed an offset for this partition</source>
+      <source>an open transaction has a pending offset commit for this partition</source>
       <translation>진행 중인 트랜잭션이 이 파티션의 오프셋을 커밋함</translation>
     </message>
     <message>
@@ -625,7 +625,7 @@
       <translation>브로커가 응답을 보내지 않았으므로 클라이언트에는 연결 끊김만 보였습니다.</translation>
     </message>
     <message>
-      <source>This is a normal step of the protocol, which the client library handles.</source>
+      <source>This error is a normal part of the protocol, and the client library handles it.</source>
       <translation>프로토콜의 정상적인 단계이며 클라이언트 라이브러리가 처리합니다.</translation>
     </message>
     <message>
@@ -735,11 +735,11 @@
       <translation>이전 오프셋을 커밋</translation>
     </message>
     <message>
-      <source>Unless the consumer seeks back on purpose, check for commits from multiple threads, or manual commits combined with {setting}.</source>
+      <source>If the consumer is not seeking backward intentionally, check whether it commits from multiple threads or mixes manual commits with {setting}.</source>
       <translation>일부러 되돌아간 것이 아니라면, 여러 스레드에서 커밋하거나 {setting} 설정과 수동 커밋을 함께 쓰는지 확인하세요.</translation>
     </message>
     <message>
-      <source>{client} moved the committed offset of group {group} for {partition} back from {before} to {offset}. After a restart, the records in between will be consumed again.</source>
+      <source>{client} moved the committed offset for {partition} in group {group} back from {before} to {offset}. After a restart, the records in between will be consumed again.</source>
       <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) 커밋했지만 {group} 그룹은 이미 {before}까지 커밋했습니다. 재시작하면 그 사이의 레코드를 다시 읽습니다.</translation>
     </message>
     <message>
@@ -747,7 +747,7 @@
       <translation>파티션 중복 할당</translation>
     </message>
     <message>
-      <source>Manual assignment bypasses group coordination. Subscribe to the topic to divide its partitions, or give each consumer its own {setting}.</source>
+      <source>Manual assignment bypasses group coordination. Subscribe to the topic so that its partitions are divided among the consumers, or give each consumer its own {setting}.</source>
       <translation>수동 할당은 그룹 조정을 거치지 않습니다. 토픽을 구독하여 파티션을 나누거나 컨슈머마다 별도의 {setting} 값을 지정하세요.</translation>
     </message>
     <message>
@@ -782,7 +782,7 @@
       <translation>브로커가 {span} 안에 {client} 클라이언트의 새 연결 {count:,}개를 닫았습니다. 마지막 이유: {reason}</translation>
     </message>
     <message>
-      <source>{client} closed {count:,} new connections within {span}: it probably creates a client for each task.</source>
+      <source>{client} opened and closed {count:,} connections within {span}. It probably creates a client for each task.</source>
       <translation>{client} 클라이언트가 {span} 안에 새 연결 {count:,}개를 닫았습니다. 작업마다 클라이언트를 만드는 것으로 보입니다.</translation>
     </message>
     <message>
@@ -818,7 +818,7 @@
       <translation>더는 필요 없는 클라이언트를 닫거나, 하나만 만들어 계속 사용하세요.</translation>
     </message>
     <message>
-      <source>{client} has {count:,} open connections to broker {node} that have been idle for {span}. It probably creates clients without closing them.</source>
+      <source>{client} has {count:,} connections to broker {node} that have been idle for {span}. It is probably creating clients without closing them.</source>
       <translation>{client} 클라이언트가 {span} 동안 쓰지 않은 연결 {count:,}개를 브로커 {node}에 열어 두고 있습니다. 클라이언트를 만들고 닫지 않는 것으로 보입니다.</translation>
     </message>
     <message>
@@ -838,7 +838,7 @@
       <translation>Kafka 4에서 제거된 버전</translation>
     </message>
     <message>
-      <source>Upgrade the client library. Kafka 4 requires the protocol versions of Kafka 2.1 or later.</source>
+      <source>Upgrade the client library. Kafka 4 only supports clients that use the Kafka 2.1 protocol or later.</source>
       <translation>클라이언트 라이브러리를 업그레이드하세요. Kafka 4에는 Kafka 2.1 이상의 프로토콜이 필요합니다.</translation>
     </message>
     <message>
@@ -897,7 +897,7 @@
       <translation>{client}에서 나중 쓰기가 성공한 뒤에 {topic} 쓰기를 재시도했습니다. 순서가 바뀐 레코드: {count:,}개.</translation>
     </message>
     <message>
-      <source>Enable idempotence so that retries keep their order. See {setting}.</source>
+      <source>Enable idempotence so that retries do not reorder records. See {setting}.</source>
       <translation>재시도해도 순서가 유지되도록 멱등성을 활성화하세요. {setting} 설정을 참고하세요.</translation>
     </message>
   </context>
@@ -912,7 +912,7 @@
       <translation>지연 시간이 중요하다면 {setting} 값을 1로 설정하세요.</translation>
     </message>
     <message>
-      <source>Records from {topic} reached {client} up to {span} late, because the consumer asks the broker to wait until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}).</source>
+      <source>Records from {topic} reached {client} up to {span} late. The consumer asks the broker to hold each fetch until {size:,} bytes are available ({setting}) or {wait} has passed ({wait_setting}).</source>
       <translation>{topic}의 레코드가 {client}에 최대 {span} 늦게 도착했습니다. {size:,}바이트({setting})가 쌓일 때까지 최대 {wait}({wait_setting}) 동안 기다리도록 브로커에 요청하기 때문입니다.</translation>
     </message>
     <message>
@@ -932,7 +932,7 @@
       <translation>{client}에서 초당 레코드 1개를 전송합니다. 쓸 때마다 {setting} 기본값인 1초를 기다리는 것으로 보입니다.</translation>
     </message>
     <message>
-      <source>Lower {setting}, or pass several records to each write.</source>
+      <source>Lower {setting}, or pass multiple records in each write call.</source>
       <translation>{setting} 값을 낮추거나 한 번에 여러 레코드를 전달하세요.</translation>
     </message>
   </context>
@@ -1133,7 +1133,7 @@
       <translation>프로듀서를 하나 만들어 계속 사용하세요. 새 프로듀서는 전송하기 전에 매번 연결하고 메타데이터를 요청합니다.</translation>
     </message>
     <message>
-      <source>{client} closed {count} connections within {span}, each after sending one record to {topic}. It probably creates a producer for each record.</source>
+      <source>{client} closed {count} connections within {span}, each after sending one record to {topic}. It is probably creating a new producer for every record.</source>
       <translation>{client} 클라이언트가 {span} 안에 연결 {count}개를 각각 {topic} 토픽에 레코드 하나만 보낸 뒤 닫았습니다. 레코드마다 프로듀서를 만드는 것으로 보입니다.</translation>
     </message>
     <message>
@@ -1181,7 +1181,7 @@
       <translation>{client} 클라이언트가 복제본 {replicas}개 중 브로커 {node}만 동기화된 상태에서 {partition} 파티션에 acks=all로 썼습니다. min.insync.replicas=1이므로 쓰기가 성공했습니다.</translation>
     </message>
     <message>
-      <source>min.insync.replicas is 1 for {topics}, so the leader alone will acknowledge acks=all writes if the followers fail.</source>
+      <source>min.insync.replicas is 1 for {topics}. If the followers fail, acks=all writes will succeed even though only the leader has stored them.</source>
       <translation>{topics}의 min.insync.replicas가 1이므로, 팔로워에 장애가 나면 리더 혼자 acks=all 쓰기에 성공 응답을 보냅니다.</translation>
     </message>
     <message>
@@ -1201,7 +1201,7 @@
       <translation>트랜잭션 타임아웃</translation>
     </message>
     <message>
-      <source>Commit sooner, or increase {setting} up to the broker's transaction.max.timeout.ms.</source>
+      <source>Commit sooner, or increase {setting} (the maximum is the broker's transaction.max.timeout.ms).</source>
       <translation>더 일찍 커밋하거나, 브로커의 transaction.max.timeout.ms 이내에서 {setting} 값을 늘리세요.</translation>
     </message>
     <message>
@@ -1212,7 +1212,7 @@
   <context>
     <name>kafkalab/analysis/findings/diagnoses/progress.py</name>
     <message>
-      <source>The consumer probably fails to process that record. Catch the error, then skip the record or send it to a dead-letter topic.</source>
+      <source>The consumer is probably failing to process that record. Catch the error, then skip the record or send it to a dead-letter topic.</source>
       <translation>컨슈머가 이 레코드를 처리하지 못하는 것으로 보입니다. 오류를 잡은 뒤 레코드를 건너뛰거나 데드 레터 토픽으로 보내세요.</translation>
     </message>
     <message>
@@ -1240,7 +1240,7 @@
       <translation>컨슈머 로그에서 오류를 확인하세요. 의도한 중지라면 종료 전에 오프셋을 커밋하고 컨슈머를 닫으세요.</translation>
     </message>
     <message>
-      <source>{client} stopped right after it received offset {offset} of {partition}, and did not commit it.</source>
+      <source>{client} stopped right after it received the record at offset {offset} of {partition}, without committing the offset.</source>
       <translation>{client}에서 {partition}의 오프셋 {offset} 레코드를 받은 직후 커밋하지 않고 중지했습니다.</translation>
     </message>
     <message>
@@ -1248,7 +1248,7 @@
       <translation>이 배치는 {codec} 코덱으로 압축되어 있습니다.</translation>
     </message>
     <message>
-      <source>Check that the client library can decompress this codec. Some libraries need an additional package.</source>
+      <source>Check that the client library supports this compression codec. Some libraries need an additional package.</source>
       <translation>클라이언트 라이브러리가 이 코덱의 압축을 풀 수 있는지 확인하세요. 일부 라이브러리는 추가 패키지가 필요합니다.</translation>
     </message>
     <message>
@@ -1264,7 +1264,7 @@
       <translation>로그 끝을 넘는 오프셋 커밋</translation>
     </message>
     <message>
-      <source>On its next run, the consumer will skip records or reset its offset. Commit each partition's last processed offset plus one.</source>
+      <source>On its next run, the consumer will skip records or reset its offset. For each partition, commit the last processed offset + 1.</source>
       <translation>다음 실행에서 레코드를 건너뛰거나 오프셋이 재설정됩니다. 파티션마다 마지막으로 처리한 오프셋에 1을 더해 커밋하세요.</translation>
     </message>
     <message>
@@ -1280,7 +1280,7 @@
       <translation>처리 후 오프셋을 커밋하거나 자동 커밋을 활성화하세요({setting} 참고). 애플리케이션 종료 전에 컨슈머를 닫으세요.</translation>
     </message>
     <message>
-      <source>{client} started at offset {offset} of {partition} {count} times in a row, and received the same records again.</source>
+      <source>{client} started reading {partition} from offset {offset} and received the same records {count} times in a row.</source>
       <translation>{client}에서 {count}회 연속으로 {partition}의 오프셋 {offset}부터 시작해 같은 레코드를 다시 받았습니다.</translation>
     </message>
     <message>
@@ -1335,7 +1335,7 @@
       <translation>그 레코드를 확인하세요. 재시도 횟수를 제한하고, 그다음에는 건너뛰거나 데드 레터 토픽으로 옮기세요.</translation>
     </message>
     <message>
-      <source>{client} fetched offset {offset} of {partition} at least {times} times in {span}. It probably fails to process that record and seeks back.</source>
+      <source>{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to process that record and seeking back to retry it.</source>
       <translation>{client} 클라이언트가 {partition} 파티션의 오프셋 {offset}을(를) {span} 동안 {times}번 이상 받았습니다. 그 레코드에서 실패해 되돌아가는 것으로 보입니다.</translation>
     </message>
     <message>
@@ -1414,7 +1414,7 @@
       <translation>{setting} 값을 밀리초로 지정하거나 생략하세요. 1970년의 레코드는 다음 보존 검사에서 삭제됩니다.</translation>
     </message>
     <message>
-      <source>{client} wrote the timestamp {timestamp} to {topic}, which Kafka interprets as {read}. The value is probably in seconds and means {meant}.</source>
+      <source>{client} wrote a record to {topic} with the timestamp {timestamp}, which Kafka interprets as {read}. The timestamp is probably in seconds and was meant to be {meant}.</source>
       <translation>{client} 클라이언트가 {topic} 토픽에 쓴 타임스탬프 {timestamp}을(를) Kafka는 {read} 날짜로 읽습니다. 초 단위로 {meant} 날짜를 뜻한 것으로 보입니다.</translation>
     </message>
   </context>
@@ -1429,7 +1429,7 @@
       <translation>애플리케이션이 이 오류를 처리하는지 확인하세요.</translation>
     </message>
     <message>
-      <source>Only members can commit offsets for a non-empty group. Give a consumer with manually assigned partitions its own {setting}. To reset offsets, stop the members first.</source>
+      <source>Only members can commit offsets for a non-empty group. If the consumer assigns partitions manually, give it its own {setting}. To reset offsets, stop the members first.</source>
       <translation>비어 있지 않은 그룹의 오프셋은 멤버만 커밋할 수 있습니다. 파티션을 수동으로 할당한 컨슈머에는 별도의 {setting} 값을 지정하세요. 오프셋을 재설정하려면 먼저 멤버를 중지하세요.</translation>
     </message>
     <message>
@@ -1496,11 +1496,11 @@
       <translation>{client}에서 레지스트리에 없는 스키마(ID {id})를 요청했습니다.</translation>
     </message>
     <message>
-      <source>{client} wrote a value to {place} with the schema ID {key}, which is not in the registry.</source>
+      <source>{client} wrote a value with schema ID {key} to {place}, but that ID is not in the registry.</source>
       <translation>{client}에서 {place}에 쓴 값의 스키마 ID({key})가 레지스트리에 없습니다.</translation>
     </message>
     <message>
-      <source>{client} wrote a key to {place} with the schema ID {key}, which is not in the registry.</source>
+      <source>{client} wrote a key with schema ID {key} to {place}, but that ID is not in the registry.</source>
       <translation>{client}에서 {place}에 쓴 키의 스키마 ID({key})가 레지스트리에 없습니다.</translation>
     </message>
     <message>
@@ -1508,7 +1508,7 @@
       <translation>스키마 없는 레코드</translation>
     </message>
     <message>
-      <source>Consumers that use the registry fail on this record with an error about the magic byte. Write it with the registry's Avro, Protobuf or JSON Schema serializer.</source>
+      <source>Consumers that use the registry cannot deserialize this record and report a magic byte error. Produce records with the registry's Avro, Protobuf or JSON Schema serializer.</source>
       <translation>레지스트리를 사용하는 컨슈머는 이 레코드에서 매직 바이트 오류로 실패합니다. 레지스트리의 Avro, Protobuf 또는 JSON Schema 시리얼라이저를 사용하세요.</translation>
     </message>
     <message>
@@ -1531,11 +1531,11 @@
       <translation>결코 처리할 수 없는 레코드는 반납하지 말고 거부하세요. 그룹의 errors.deadletterqueue.topic.name을 설정하면 그런 레코드를 나중에 살펴볼 수 있습니다.</translation>
     </message>
     <message>
-      <source>Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} released the record again.</source>
+      <source>Group {group} archived offset {offset} of {partition} after {count} delivery attempts because {client} released the record again.</source>
       <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 보관 처리했습니다. {client} 클라이언트가 또 반납했습니다.</translation>
     </message>
     <message>
-      <source>Group {group} archived offset {offset} of {partition} after {count} deliveries: the session of {client} ended before it acknowledged the record.</source>
+      <source>Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} did not acknowledge the record before its session ended.</source>
       <translation>{group} 그룹이 {count}번 전달한 끝에 {partition}의 오프셋 {offset}을(를) 보관 처리했습니다. 확인 응답 전에 {client} 클라이언트의 세션이 끝났습니다.</translation>
     </message>
     <message>
@@ -1590,7 +1590,7 @@
       <translation>조인하는 토픽은 파티션 수가 같아야 합니다. 파티션을 추가하거나 조인 전에 repartition()을 호출하세요.</translation>
     </message>
     <message>
-      <source>An internal topic already exists with a different partition count than the topology requires. Delete the group and its internal topics.</source>
+      <source>An existing internal topic has the wrong number of partitions for this topology. Delete the group and its internal topics.</source>
       <translation>내부 토픽이 다른 파티션 수에 맞춰 만들어졌습니다. 그룹을 내부 토픽과 함께 삭제하세요.</translation>
     </message>
     <message>
@@ -1669,7 +1669,7 @@
       <translation>기존 레코드를 읽지 않고 종료</translation>
     </message>
     <message>
-      <source>Read every partition, or join a consumer group (see {setting}) to have the partitions assigned.</source>
+      <source>Read all partitions, or join a consumer group (see {setting}) so that partitions are assigned automatically.</source>
       <translation>모든 파티션을 읽거나, 컨슈머 그룹에 참여해({setting} 참고) 파티션을 할당받으세요.</translation>
     </message>
     <message>
@@ -1681,7 +1681,7 @@
       <translation>기존 레코드를 읽으려면 가장 오래된 오프셋으로 이동하거나 {setting}을(를) 확인하세요.</translation>
     </message>
     <message>
-      <source>{client} read only partition 0 of {topic}, which has {count} partitions. Other partitions have records.</source>
+      <source>{client} read only partition 0 of {topic}. The topic has {count} partitions, and there are records in other partitions.</source>
       <translation>{client}이(가) {topic}의 파티션 {count}개 중 파티션 0만 읽었습니다. 다른 파티션에도 레코드가 있습니다.</translation>
     </message>
     <message>
@@ -1740,7 +1740,7 @@
       <translation>{client} 클라이언트는 {group} 그룹에서 파티션을 받지 못했습니다. 멤버 {members}개가 {topics} 토픽의 파티션 {count}개를 나눕니다.</translation>
     </message>
     <message>
-      <source>The assignor distributes each topic separately. Use {setting} to choose a round-robin or sticky assignor.</source>
+      <source>The assignor assigns partitions separately for each topic. Use {setting} to choose a round-robin or sticky assignor.</source>
       <translation>이 할당 전략은 토픽마다 따로 나눕니다. {setting} 설정으로 라운드 로빈이나 스티키 전략을 선택하세요.</translation>
     </message>
     <message>
@@ -1764,7 +1764,7 @@
       <translation>브로커는 클라이언트가 연결할 수 있는 주소를 알려야 합니다. --advertised-host 옵션이나 브로커의 {setting} 설정을 확인하세요.</translation>
     </message>
     <message>
-      <source>{client} bootstrapped from {bootstrap} {span} ago but has not used any broker since. It probably cannot reach {address}, the advertised address of broker {node}.</source>
+      <source>{client} bootstrapped from {bootstrap} {span} ago but has not contacted any broker since. It probably cannot reach {address}, the advertised address of broker {node}.</source>
       <translation>{client} 클라이언트가 {bootstrap} 주소로 클러스터에 접속해 브로커 {node}의 주소가 {address}임을 안내받았지만, 그 뒤 {span} 동안 어느 브로커와도 작업하지 않았습니다. 그 주소에 연결하지 못하는 것으로 보입니다.</translation>
     </message>
   </context>
@@ -1908,7 +1908,7 @@
       <translation>{name}, 세그먼트가 교체될 때까지 메모리에 있음</translation>
     </message>
     <message>
-      <source>a lookup scans {size} from this position in the file to reach the batch</source>
+      <source>to find the batch, a lookup scans {size} starting at this file position</source>
       <translation>여기부터 읽어 찾습니다. 이 배치까지 {size}</translation>
     </message>
     <message>
@@ -1916,7 +1916,7 @@
       <translation>이 배치</translation>
     </message>
     <message>
-      <source>plus the segment's base offset = {offset}</source>
+      <source>offset {offset} after adding the segment's base offset</source>
       <translation>+ 세그먼트의 기준 오프셋 = {offset}</translation>
     </message>
     <message>
@@ -1970,7 +1970,7 @@
       <translation>읽을 수 없음</translation>
     </message>
     <message>
-      <source>varint, zigzag {number}</source>
+      <source>varint, zigzag-encoded as {number}</source>
       <translation>varint, 지그재그 {number}</translation>
     </message>
     <message>
@@ -2252,7 +2252,7 @@
       <translation>할당된 파티션 없음</translation>
     </message>
     <message>
-      <source>{partition} from {offset}</source>
+      <source>{partition} from offset {offset}</source>
       <translation>{partition}, {offset}부터</translation>
     </message>
     <message>
@@ -2316,7 +2316,7 @@
       <translation>성공, {offset}의 중복: 다시 추가하지 않음</translation>
     </message>
     <message>
-      <source>ok, offset {offset}: a duplicate of {earlier}</source>
+      <source>ok, offset {offset} (duplicate of offset {earlier})</source>
       <translation>성공, 오프셋 {offset}: {earlier}의 중복</translation>
     </message>
     <message>
@@ -2332,7 +2332,7 @@
       <translation>레코드 없음</translation>
     </message>
     <message>
-      <source>{partition} @ {offsets}, delivery {count}</source>
+      <source>{partition} @ {offsets}, delivery attempt {count}</source>
       <translation>{partition} @ {offsets}, {count}번째 전달</translation>
     </message>
     <message numerus="yes">
@@ -2379,7 +2379,7 @@
       <translation>{node}의 선출은 기록되지 않았습니다.</translation>
     </message>
     <message>
-      <source>{node} became the leader but was missing the records from offset {offset}</source>
+      <source>{node} became the leader but was missing the records from offset {offset} onward</source>
       <translation>{node}이(가) 오프셋 {offset}부터의 레코드 없이 리더가 됨</translation>
     </message>
     <message>
@@ -2387,7 +2387,7 @@
       <translation>{node}의 재시작은 기록되지 않았습니다.</translation>
     </message>
     <message>
-      <source>So far, {node} has not reported truncating these records.</source>
+      <source>{node} has not yet reported that it truncated these records.</source>
       <translation>{node}이(가) 이 레코드를 잘라낸 기록은 아직 없습니다.</translation>
     </message>
     <message>
@@ -2457,11 +2457,11 @@
       <translation>로그 시작 오프셋이 이 레코드를 지나감</translation>
     </message>
     <message>
-      <source>these records were written at offsets that the group had already fetched before the original records were lost</source>
+      <source>these records reused the offsets of lost records, and the group had already read past those offsets</source>
       <translation>그룹이 이미 가져갔다가 유실된 레코드와 오프셋이 같음</translation>
     </message>
     <message>
-      <source>an offset past these records was committed</source>
+      <source>the committed offset was moved past these records</source>
       <translation>그 뒤의 오프셋이 커밋됨</translation>
     </message>
     <message numerus="yes">
@@ -2532,11 +2532,11 @@
   <context>
     <name>kafkalab/analysis/wording/clients.py</name>
     <message>
-      <source>plaintext to a TLS port</source>
+      <source>plaintext connection to a TLS port</source>
       <translation>TLS 포트에 평문 연결</translation>
     </message>
     <message>
-      <source>TLS to a plaintext port</source>
+      <source>TLS connection to a plaintext port</source>
       <translation>평문 포트에 TLS 연결</translation>
     </message>
     <message>
@@ -2576,7 +2576,7 @@
       <translation>인증되지 않은 요청</translation>
     </message>
     <message>
-      <source>SASL to a non-SASL port</source>
+      <source>SASL login on a non-SASL port</source>
       <translation>비 SASL 포트에 SASL 연결</translation>
     </message>
     <message>
@@ -2749,15 +2749,15 @@
       <translation>세대 {number}</translation>
     </message>
     <message>
-      <source>offsets of group {group_id} deleted</source>
+      <source>offsets deleted for group {group_id}</source>
       <translation>그룹 {group_id}의 오프셋 삭제됨</translation>
     </message>
     <message>
-      <source>offsets of group {group_id} set</source>
+      <source>offsets set for group {group_id}</source>
       <translation>그룹 {group_id}의 오프셋 설정됨</translation>
     </message>
     <message>
-      <source>offsets of group {group_id} reset</source>
+      <source>offsets reset for group {group_id}</source>
       <translation>그룹 {group_id}의 오프셋 재설정됨</translation>
     </message>
     <message>
@@ -2811,7 +2811,7 @@
       <translation>파티션이 min.insync.replicas 미만이어서 마지막 레코드를 커밋할 수 없음</translation>
     </message>
     <message>
-      <source>transaction of {transactional_id} timed out and was aborted</source>
+      <source>transaction for {transactional_id} timed out and was aborted</source>
       <translation>{transactional_id}의 트랜잭션 시간 초과: 중단됨</translation>
     </message>
     <message>
@@ -2867,7 +2867,7 @@
       <translation>{new}이(가) 이 레코드 없이 리더가 되었습니다</translation>
     </message>
     <message>
-      <source>offsets {first} to {last} of leader epoch {epoch}, written by {clients}</source>
+      <source>offsets {first} to {last} in leader epoch {epoch}, written by {clients}</source>
       <translation>리더 에포크 {epoch}의 오프셋 {first}~{last}, 쓴 클라이언트: {clients}</translation>
     </message>
   </context>
@@ -2884,7 +2884,7 @@
       </translation>
     </message>
     <message>
-      <source>{name} recovered the log of {topic}-{partition}</source>
+      <source>{name} recovered the log for {topic}-{partition}</source>
       <translation>{name}이(가) {topic}-{partition} 로그를 복구함</translation>
     </message>
     <message>
@@ -2896,7 +2896,7 @@
       <translation>레코드 유실 가능</translation>
     </message>
     <message>
-      <source>{size} of zero bytes removed</source>
+      <source>{size} of zero-filled data removed</source>
       <translation>0으로 채워진 {size} 제거됨</translation>
     </message>
     <message>
@@ -3299,19 +3299,19 @@
   <context>
     <name>kafkalab/analysis/wording/settings.py</name>
     <message>
-      <source>configs of topic {name} changed</source>
+      <source>configs changed for topic {name}</source>
       <translation>토픽 {name}의 설정 변경됨</translation>
     </message>
     <message>
-      <source>configs of broker {name} changed</source>
+      <source>configs changed for broker {name}</source>
       <translation>브로커 {name}의 설정 변경됨</translation>
     </message>
     <message>
-      <source>configs of group {name} changed</source>
+      <source>configs changed for group {name}</source>
       <translation>그룹 {name}의 설정 변경됨</translation>
     </message>
     <message>
-      <source>configs of metrics subscription {name} changed</source>
+      <source>configs changed for metrics subscription {name}</source>
       <translation>메트릭 구독 {name}의 설정 변경됨</translation>
     </message>
     <message>
@@ -3388,7 +3388,7 @@
       <translation>주키퍼가 {time} 동안 하트비트를 받지 못함</translation>
     </message>
     <message>
-      <source>the ZooKeeper session of {name} expired</source>
+      <source>the ZooKeeper session for {name} expired</source>
       <translation>{name}의 주키퍼 세션 만료</translation>
     </message>
     <message>

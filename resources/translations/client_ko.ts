@@ -51,7 +51,7 @@
       <translation>{address} 연결에 실패했습니다: {reason}</translation>
     </message>
     <message>
-      <source>The broker at {address} does not support {api} in any version that KafkaLab supports.</source>
+      <source>KafkaLab and the broker at {address} have no {api} version in common.</source>
       <translation>{address}의 브로커가 {api} 요청을 지원하지 않거나, KafkaLab이 지원하지 않는 버전만 지원합니다.</translation>
     </message>
     <message>
@@ -181,15 +181,15 @@
   <context>
     <name>kafkalab/client/tls_failures.py</name>
     <message>
-      <source>The certificate of {address} does not match the host name. Connect using a name listed in the certificate.</source>
+      <source>The certificate presented by {address} does not match the host name. Connect using a name listed in the certificate.</source>
       <translation>{address}의 인증서는 다른 호스트용입니다. 인증서에 있는 이름으로 연결하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} was issued by an unknown CA. Add the CA to the trust store (ssl.truststore.location).</source>
+      <source>The certificate presented by {address} was issued by an unknown CA. Add the CA to the trust store (ssl.truststore.location).</source>
       <translation>{address}의 인증서는 알 수 없는 CA에서 발급했습니다. ssl.truststore.location에 그 CA를 추가하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a SHA-256 signature and a 2048-bit key.</source>
+      <source>The certificate presented by {address} is signed with SHA-1 or MD5, or its key is too short. Unlike Java 17, KafkaLab requires at least a SHA-256 signature and a 2048-bit key.</source>
       <translation>{address}의 인증서가 SHA-1 또는 MD5로 서명되었거나 키가 짧습니다. Java 17과 달리 KafkaLab에는 SHA-256과 2048비트가 필요합니다.</translation>
     </message>
     <message>
@@ -205,11 +205,11 @@
       <translation>{address} TLS 핸드셰이크에 실패했습니다: {reason}</translation>
     </message>
     <message>
-      <source>The certificate of {address} is not valid yet. Check the system clocks.</source>
+      <source>The certificate presented by {address} is not valid yet. Check the system clocks.</source>
       <translation>{address}의 인증서가 아직 유효하지 않습니다. 시계를 확인하세요.</translation>
     </message>
     <message>
-      <source>The certificate of {address} or its CA certificate has expired. Unlike Java, KafkaLab also checks expiration dates in the trust store.</source>
+      <source>Either the certificate presented by {address} or its CA certificate has expired. Unlike Java, KafkaLab also checks expiration dates in the trust store.</source>
       <translation>{address}의 인증서 또는 그 CA의 인증서가 만료되었습니다. Java와 달리 KafkaLab은 트러스트스토어의 유효 기간도 확인합니다.</translation>
     </message>
     <message>

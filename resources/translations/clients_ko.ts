@@ -232,7 +232,7 @@
       <translation>클라이언트 코드 복사…</translation>
     </message>
     <message>
-      <source>A producer or consumer for this cluster in Python, Java, Go, JavaScript or a shell</source>
+      <source>Producer or consumer code for this cluster in Python, Java, Go, JavaScript or shell</source>
       <translation>이 클러스터용 프로듀서 또는 컨슈머(Python, Java, Go, JavaScript, 셸)</translation>
     </message>
     <message>
@@ -344,7 +344,7 @@
       <translation>연결됨</translation>
     </message>
     <message>
-      <source>left {ago}</source>
+      <source>disconnected {ago}</source>
       <translation>{ago} 종료</translation>
     </message>
     <message>

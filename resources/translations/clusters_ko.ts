@@ -24,7 +24,7 @@
       <translation>데모 트래픽은 KafkaLab이 실행하는 클러스터에서만 실행됩니다.</translation>
     </message>
     <message>
-      <source>Clients connect to the address in the top bar. KafkaLab cannot detect the cluster's other listeners.</source>
+      <source>Clients connect to the address shown in the top bar. KafkaLab cannot detect the cluster's other listeners.</source>
       <translation>클라이언트는 상단 표시줄의 주소를 사용합니다. 이 클러스터의 다른 리스너는 알 수 없습니다.</translation>
     </message>
     <message>
@@ -110,7 +110,7 @@
       <translation>KafkaLab은 Docker 없이 이 서비스를 직접 실행합니다. 포트를 사용할 수 있도록 먼저 해당 컨테이너를 중지하세요.</translation>
     </message>
     <message>
-      <source>Start from {name}</source>
+      <source>Start a cluster from {name}</source>
       <translation>{name} 파일로 시작</translation>
     </message>
     <message>
@@ -330,11 +330,11 @@
       <translation>{name} 클러스터를 삭제할까요?</translation>
     </message>
     <message>
-      <source>Also delete its topics and records ({size}) permanently</source>
+      <source>Also permanently delete its topics and records ({size})</source>
       <translation>토픽과 레코드({size})도 영구 삭제</translation>
     </message>
     <message>
-      <source>The default cluster stays in the list, and starts empty next time.</source>
+      <source>The default cluster stays in the list and will be empty the next time you start it.</source>
       <translation>기본 클러스터는 목록에 남으며 다음에는 빈 상태로 시작합니다.</translation>
     </message>
     <message>
@@ -413,7 +413,7 @@
       <translation>다른 프로세스가 이 클러스터를 사용 중입니다. 먼저 그쪽에서 중지하세요.</translation>
     </message>
     <message>
-      <source>Only a KafkaLab cluster with an intact data directory can be copied.</source>
+      <source>You can only copy KafkaLab clusters whose data directory is intact.</source>
       <translation>손상되지 않은 KafkaLab 클러스터 디렉터리만 복사할 수 있습니다.</translation>
     </message>
     <message>

@@ -26,14 +26,14 @@
       <translation>{partition}: 대상의 오프셋 {offset}부터 레코드가 중복되어 있습니다.</translation>
     </message>
     <message>
-      <source>{partition}: the target does not have the source's record at offset {offset}.</source>
+      <source>{partition}: the source record at offset {offset} is missing from the target.</source>
       <translation>{partition}: 원본의 오프셋 {offset}에 있는 레코드가 대상에 없습니다.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/copy/differences.py</name>
     <message>
-      <source>{partition}: records that still exist on the source have been deleted from the target ({count:,}). Check the target's retention settings, delete the target topic and copy again.</source>
+      <source>{partition}: the target is missing records that still exist on the source ({count:,} deleted). Check the target's retention settings, delete the target topic and copy again.</source>
       <translation>{partition}: 원본에 남아 있는 레코드 {count:,}개가 대상에서 삭제되었습니다. 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
@@ -57,7 +57,7 @@
       <translation>{partition}: 원본에서 삭제된 키 {count:,}개가 대상에 남아 있습니다(예: {key}). 제거하려면 대상에 툼스톤을 쓰거나, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
     <message>
-      <source>{partition}: keys that still exist on the source have been deleted from the target ({count:,}, for example {key}). Check the target's retention settings, delete the target topic and copy again.</source>
+      <source>{partition}: the target is missing keys that still exist on the source ({count:,} deleted, for example {key}). Check the target's retention settings, delete the target topic and copy again.</source>
       <translation>{partition}: 원본에 남아 있는 키 {count:,}개가 대상에서 삭제되었습니다(예: {key}). 대상의 보존 설정을 확인하고, 대상 토픽을 삭제한 뒤 다시 복사하세요.</translation>
     </message>
   </context>
@@ -84,7 +84,7 @@
       <translation>{topic}: 생성; 파티션 {partitions}개; 복제본 {replicas}개</translation>
     </message>
     <message>
-      <source>{topic}: resume an earlier copy operation</source>
+      <source>{topic}: resume the previous copy</source>
       <translation>{topic}: 이전 복사 재개</translation>
     </message>
     <message>
@@ -147,7 +147,7 @@
       <translation>{name}에 해당하는 원본 토픽이 없습니다. 내부 토픽과 이 사용자가 조회할 수 없는 토픽은 제외됩니다.</translation>
     </message>
     <message>
-      <source>Service topics (such as _schemas) are skipped unless you name them exactly: {topics}</source>
+      <source>Topics used by services (such as _schemas) are skipped unless you specify their exact names: {topics}</source>
       <translation>서비스 토픽(예: _schemas)은 이름을 정확히 지정하지 않으면 제외됩니다: {topics}</translation>
     </message>
     <message>
@@ -163,7 +163,7 @@
       <translation>{topic} 토픽의 파티션이 원본에는 {count}개, 대상에는 {found}개뿐입니다. 대상에 파티션을 추가하세요.</translation>
     </message>
     <message>
-      <source>{topic} already has records on the target (up to {count:,}), including some that you selected, and there is no saved progress to resume from. Appending would duplicate them. Delete the target topic, or select only newer records with --since.</source>
+      <source>{topic} already has records on the target (up to {count:,}), and there is no saved progress to resume from. Some of the selected records are already there and would be duplicated. Delete the target topic, or select only newer records with --since.</source>
       <translation>대상의 {topic} 토픽에 이번에 복사할 레코드를 포함한 레코드가 이미 있지만(최대 {count:,}개) 저장된 진행 상황이 없습니다. 추가하면 중복됩니다. 대상 토픽을 삭제하거나 --since로 새 레코드만 선택하세요.</translation>
     </message>
     <message>
@@ -293,11 +293,11 @@
       <translation>{partition}: 전송했지만 대상의 확인 응답을 받지 못한 레코드 {count:,}개</translation>
     </message>
     <message>
-      <source>{partition}: the source deleted records before they were copied. Offsets missed: {count:,}</source>
+      <source>{partition}: records were deleted from the source before they could be copied. Offsets skipped: {count:,}</source>
       <translation>{partition}: 복사하기 전에 원본이 레코드를 삭제했습니다. 놓친 오프셋: {count:,}개</translation>
     </message>
     <message>
-      <source>The saved copy progress was deleted from the target after the plan was created.</source>
+      <source>The progress saved on the target was deleted after this copy was planned.</source>
       <translation>계획을 만든 뒤 저장된 진행 상황이 삭제되었습니다.</translation>
     </message>
     <message>
@@ -309,7 +309,7 @@
       <translation>{topic}: 대상이 {key} 변경을 허용하지 않아({error}) 이 제한이 복사에 적용됩니다.</translation>
     </message>
     <message>
-      <source>{topic}: temporary configs may still be set: {configs} ({error}). Run the copy again to restore them.</source>
+      <source>{topic}: temporary configs may still be set: {configs} ({error}). Run the copy again to restore the original values.</source>
       <translation>{topic}: 임시 설정이 남아 있을 수 있습니다: {configs} ({error}). 복원하려면 복사를 다시 실행하세요.</translation>
     </message>
     <message>
@@ -317,7 +317,7 @@
       <translation>{topic}: 복사한 뒤 한쪽에서 삭제되거나 컴팩션되어 비교하지 못한 레코드 {count:,}개</translation>
     </message>
     <message>
-      <source>{topic}: skipped records from aborted transactions: {count:,}</source>
+      <source>{topic}: records skipped because their transactions were aborted: {count:,}</source>
       <translation>{topic}: 중단된 트랜잭션에서 제외한 레코드 {count:,}개</translation>
     </message>
     <message>
@@ -340,7 +340,7 @@
       <translation>스키마 없이 레코드만 복사하려면 --no-schemas를 사용하세요.</translation>
     </message>
     <message>
-      <source>Some records use the schema GUID {guid}, but the target registry has assigned another GUID to that schema.</source>
+      <source>Some records use the schema GUID {guid}, but that schema has a different GUID in the target registry.</source>
       <translation>일부 레코드가 스키마 GUID({guid})를 사용하지만 대상 레지스트리는 그 스키마에 다른 GUID를 할당했습니다.</translation>
     </message>
     <message>
@@ -368,7 +368,7 @@
       <translation>{subject}: 대상 레지스트리가 이 ID({id})를 다른 스키마에 사용하고 있어 컨슈머가 레코드를 잘못 읽게 됩니다. 레지스트리가 비어 있는 클러스터로 복사하세요.</translation>
     </message>
     <message>
-      <source>{subject}: version {version} on the target does not have the same schema and ID as on the source.</source>
+      <source>{subject}: the schema or ID for version {version} differs between the source and the target.</source>
       <translation>{subject}: 대상의 {version}번 버전은 스키마 또는 ID가 원본과 다릅니다.</translation>
     </message>
     <message>
@@ -436,7 +436,7 @@
       <translation>{topic}: {key}={value} 설정은 원본의 브로커 설정에서 가져옵니다. 제외하려면 --drop-config를 사용하세요.</translation>
     </message>
     <message>
-      <source>{topic}: to preserve timestamps, these configs are set only while records are copied: {configs}</source>
+      <source>{topic}: these configs are set temporarily during the copy to preserve timestamps: {configs}</source>
       <translation>{topic}: 타임스탬프를 유지하기 위해 레코드를 복사하는 동안에만 다음 설정을 적용합니다: {configs}</translation>
     </message>
   </context>

@@ -116,7 +116,7 @@
       <translation>닫기</translation>
     </message>
     <message>
-      <source>{name} is saved as read-only. To allow changes, edit the saved cluster.</source>
+      <source>The saved cluster {name} is marked read-only. Edit it to allow changes.</source>
       <translation>{name} 클러스터는 읽기 전용으로 저장되어 있습니다. 변경을 허용하려면 저장된 클러스터를 편집하세요.</translation>
     </message>
     <message>

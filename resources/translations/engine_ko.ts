@@ -38,7 +38,7 @@
   <context>
     <name>kafkalab/engine/broker/apis/assign_replicas_to_dirs.py</name>
     <message>
-      <source>broker {broker_id} reported the directories of its replicas</source>
+      <source>broker {broker_id} reported which log directories hold its replicas</source>
       <translation>브로커 {broker_id}이(가) 복제본의 디렉터리를 보고함</translation>
     </message>
   </context>
@@ -75,11 +75,11 @@
   <context>
     <name>kafkalab/engine/broker/apis/elect_leaders.py</name>
     <message>
-      <source>a preferred election was requested</source>
+      <source>a preferred leader election was requested</source>
       <translation>선호 리더 선출 요청됨</translation>
     </message>
     <message>
-      <source>an unclean election was requested</source>
+      <source>an unclean leader election was requested</source>
       <translation>언클린 선출 요청됨</translation>
     </message>
   </context>
@@ -182,7 +182,7 @@
   <context>
     <name>kafkalab/engine/common/acl_input.py</name>
     <message>
-      <source>A name in an ACL can have at most 32,767 bytes.</source>
+      <source>Names in an ACL must not exceed 32,767 bytes.</source>
       <translation>ACL의 이름은 최대 32,767바이트입니다.</translation>
     </message>
     <message>
@@ -237,7 +237,7 @@
       <translation>유휴 상태의 활성 컨트롤러가 하이 워터마크를 올리기 위해 no-op 레코드를 쓰는 주기입니다. 0이면 쓰지 않습니다.</translation>
     </message>
     <message>
-      <source>A follower that has not caught up to the leader's log end offset for this long leaves the ISR.</source>
+      <source>A follower is removed from the ISR if it has not caught up to the leader's log end offset for this long.</source>
       <translation>이 시간 동안 리더의 로그 끝 오프셋을 따라잡지 못한 팔로워는 ISR에서 제외됩니다.</translation>
     </message>
     <message>
@@ -277,7 +277,7 @@
       <translation>공유 그룹의 최소 하트비트 간격입니다.</translation>
     </message>
     <message>
-      <source>A streams group member is removed if it sends no heartbeat for this long.</source>
+      <source>The time after which a streams group member is removed if it has not sent a heartbeat.</source>
       <translation>이 시간 동안 하트비트를 보내지 않은 Streams 그룹 멤버는 제거됩니다.</translation>
     </message>
     <message>
@@ -309,7 +309,7 @@
       <translation>세그먼트의 보존 기간(시간)입니다. log.retention.ms와 log.retention.minutes가 모두 없을 때 사용됩니다.</translation>
     </message>
     <message>
-      <source>The size above which a partition's oldest segments are deleted; -1 sets no limit.</source>
+      <source>The maximum size of a partition before its oldest segments are deleted; -1 means no limit.</source>
       <translation>파티션이 이 크기를 넘으면 가장 오래된 세그먼트부터 삭제합니다. -1은 제한 없음입니다.</translation>
     </message>
     <message>
@@ -321,11 +321,11 @@
       <translation>오래된 세그먼트의 처리 방식입니다. 삭제, 컴팩션 또는 둘 다 지정합니다.</translation>
     </message>
     <message>
-      <source>The minimum number of in-sync replicas required for an acks=all write to succeed. While the ISR is smaller, consumers cannot read new records.</source>
+      <source>The minimum number of in-sync replicas required for an acks=all write to succeed. While the ISR is below this minimum, consumers cannot read new records.</source>
       <translation>acks=all 쓰기에 필요한 ISR의 최소 복제본 수입니다. 부족하면 쓰기가 실패합니다. 새 레코드는 ISR이 이 수 이상일 때만 읽을 수 있게 됩니다.</translation>
     </message>
     <message>
-      <source>How long a record is locked for the consumer that acquired it in a share group.</source>
+      <source>How long a record stays locked after a share consumer acquires it.</source>
       <translation>공유 그룹에서 컨슈머가 획득한 레코드의 잠금이 유지되는 시간입니다.</translation>
     </message>
     <message>
@@ -388,7 +388,7 @@
       <translation>compression.type이 zstd일 때의 압축 레벨입니다.</translation>
     </message>
     <message>
-      <source>How long tombstones of a compacted topic are kept, so that a consumer reading from the start sees the deletion.</source>
+      <source>How long tombstones are kept in a compacted topic, so that a consumer reading from the start sees the deletions.</source>
       <translation>처음부터 읽는 컨슈머가 삭제를 알 수 있도록 컴팩션 토픽의 툼스톤을 보존하는 기간입니다.</translation>
     </message>
     <message>
@@ -416,7 +416,7 @@
       <translation>오프셋 인덱스 항목 사이의 로그 바이트 수입니다. 작을수록 조회가 빠르지만 인덱스가 커집니다.</translation>
     </message>
     <message>
-      <source>Leaders whose replication to followers is throttled: a list of partition:broker, or * for all replicas.</source>
+      <source>The replicas to throttle on the leader side during replication, as a list of partition:broker pairs, or * for all replicas.</source>
       <translation>팔로워로의 복제 속도를 제한할 리더입니다. 파티션:브로커 목록이며, *는 모든 복제본입니다.</translation>
     </message>
     <message>
@@ -432,7 +432,7 @@
       <translation>컴팩션 토픽의 레코드가 컴팩션되지 않고 남을 수 있는 최대 시간입니다.</translation>
     </message>
     <message>
-      <source>The largest single record that a compressed batch may contain, in bytes.</source>
+      <source>The maximum size of a single record in a compressed batch, in bytes.</source>
       <translation>압축된 배치에 담을 수 있는 레코드 하나의 최대 크기(바이트)입니다.</translation>
     </message>
     <message>
@@ -460,7 +460,7 @@
       <translation>컴팩션 토픽의 레코드가 컴팩션되지 않고 남는 최소 시간입니다.</translation>
     </message>
     <message>
-      <source>The minimum number of in-sync replicas required for an acks=all write. While the ISR is smaller, such writes fail with NOT_ENOUGH_REPLICAS and consumers cannot read new records.</source>
+      <source>The minimum number of in-sync replicas required for an acks=all write. While the ISR is below this minimum, such writes fail with NOT_ENOUGH_REPLICAS and consumers cannot read new records.</source>
       <translation>acks=all 쓰기에 필요한 ISR의 최소 복제본 수입니다. 부족하면 NOT_ENOUGH_REPLICAS로 실패합니다. 새 레코드는 ISR이 이 수 이상일 때만 읽을 수 있게 됩니다.</translation>
     </message>
     <message>
@@ -480,15 +480,15 @@
       <translation>계층 스토리지: 새 세그먼트를 원격 저장소로 복사하지 않습니다.</translation>
     </message>
     <message>
-      <source>Whether the topic's remote segments are deleted when tiered storage is disabled for the topic.</source>
+      <source>Whether to delete the topic's remote segments when its tiered storage is disabled.</source>
       <translation>토픽의 계층 스토리지를 끌 때 원격 저장소의 세그먼트를 삭제합니다.</translation>
     </message>
     <message>
-      <source>Keep old segments of the topic in a remote store (tiered storage).</source>
+      <source>Whether to store the topic's old segments in remote storage (tiered storage).</source>
       <translation>토픽의 오래된 세그먼트를 원격 저장소에 보관합니다(계층 스토리지).</translation>
     </message>
     <message>
-      <source>The size above which a partition's oldest segments are deleted; -1 sets no limit. The limit applies to each partition.</source>
+      <source>The maximum size of each partition before its oldest segments are deleted. A value of -1 means no limit.</source>
       <translation>파티션이 이 크기를 넘으면 가장 오래된 세그먼트부터 삭제합니다. -1은 제한 없음입니다. 파티션별로 적용됩니다.</translation>
     </message>
     <message>
@@ -496,7 +496,7 @@
       <translation>이 기간이 지난 세그먼트를 삭제합니다. -1이면 영구 보존합니다.</translation>
     </message>
     <message>
-      <source>The segment size at which a new segment is rolled. Deletion and compaction work on whole segments, never on the active one.</source>
+      <source>The maximum size of a segment before a new one is rolled. Deletion and compaction apply to whole segments and skip the active segment.</source>
       <translation>이 크기에 이르면 새 세그먼트로 교체합니다. 삭제와 컴팩션은 세그먼트 단위로 동작하며 활성 세그먼트는 제외됩니다.</translation>
     </message>
     <message>
@@ -516,7 +516,7 @@
       <translation>다른 복제본이 없을 때 ISR 밖의 복제본을 리더로 선출할지 여부입니다. 파티션은 복구되지만 메시지가 유실됩니다.</translation>
     </message>
     <message>
-      <source>For testing only. Sets the segment size like segment.bytes, but allows values below its minimum.</source>
+      <source>For testing only. Same as segment.bytes, but allows sizes below the usual minimum.</source>
       <translation>하한이 없는 테스트용 segment.bytes입니다.</translation>
     </message>
   </context>
@@ -653,7 +653,7 @@
       <translation>멤버 {member}: {reason}</translation>
     </message>
     <message>
-      <source>session expired by a rule</source>
+      <source>a rule forced the session to expire</source>
       <translation>규칙이 세션을 만료시킴</translation>
     </message>
   </context>
@@ -664,7 +664,7 @@
       <translation>모든 멤버가 할당을 받음</translation>
     </message>
     <message>
-      <source>the target assignment of epoch {epoch} was computed</source>
+      <source>the target assignment for epoch {epoch} was computed</source>
       <translation>에포크 {epoch}의 목표 할당 계산됨</translation>
     </message>
   </context>
@@ -735,7 +735,7 @@
       <translation>{span} 동안 SyncGroup 없음</translation>
     </message>
     <message>
-      <source>{members} sent no SyncGroup for {span}</source>
+      <source>{members} did not send a SyncGroup request within {span}</source>
       <translation>{members}: {span} 동안 SyncGroup 없음</translation>
     </message>
     <message>
@@ -874,7 +874,7 @@
       <translation>{name}은(는) 텍스트여야 합니다. 입력한 값: {value}.</translation>
     </message>
     <message>
-      <source>{name} can have at most {size} bytes.</source>
+      <source>{name} must not exceed {size} bytes.</source>
       <translation>{name}은(는) 최대 {size}바이트입니다.</translation>
     </message>
     <message>
@@ -885,11 +885,11 @@
   <context>
     <name>kafkalab/engine/faults/rule_checks.py</name>
     <message>
-      <source>A rule needs exactly one of: error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence.</source>
+      <source>A rule must specify exactly one of: error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence.</source>
       <translation>규칙에는 error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence 중 정확히 하나가 필요합니다.</translation>
     </message>
     <message>
-      <source>Only error, delay_ms and close can be combined with after_work.</source>
+      <source>after_work can only be used with error, delay_ms or close.</source>
       <translation>after_work는 error, delay_ms, close하고만 함께 쓸 수 있습니다.</translation>
     </message>
     <message>
@@ -917,7 +917,7 @@
       <translation>{name}은(는) 숫자여야 합니다. 입력한 값: {value}.</translation>
     </message>
     <message>
-      <source>{name} must be from {low} to {high}, not {value}. The closest valid value is {nearest}.</source>
+      <source>{name} must be between {low} and {high}, but got {value}. The closest valid value is {nearest}.</source>
       <translation>{name}은(는) {low}부터 {high}까지여야 합니다. 입력한 값: {value}. 가장 가까운 값은 {nearest}입니다.</translation>
     </message>
     <message>
@@ -960,7 +960,7 @@
   <context>
     <name>kafkalab/engine/log/files/partition_metadata.py</name>
     <message>
-      <source>{error}. This replica stays offline. Copy the file from another replica or a backup, and restart.</source>
+      <source>{error}. This replica will remain offline. Copy the file from another replica or a backup, then restart the broker.</source>
       <translation>{error}. 이 복제본은 오프라인 상태로 유지됩니다. 다른 복제본이나 백업에서 파일을 복사한 뒤 재시작하세요.</translation>
     </message>
   </context>
@@ -978,7 +978,7 @@
   <context>
     <name>kafkalab/engine/log/partition/log_files.py</name>
     <message>
-      <source>{path}: {reason}. This replica stays offline. Restore its directory, or move it out of the log directory, and restart.</source>
+      <source>{path}: {reason}. This replica will remain offline. Restore the replica's directory or move it out of the log directory, then restart the broker.</source>
       <translation>{path}: {reason}. 이 복제본은 오프라인 상태로 유지됩니다. 디렉터리를 복원하거나 로그 디렉터리 밖으로 옮긴 뒤 재시작하세요.</translation>
     </message>
   </context>
@@ -1268,7 +1268,7 @@
       <translation>오프셋 {offset}부터의 레코드는 {span} 더 지나야 컴팩션할 수 있습니다(min.compaction.lag.ms).</translation>
     </message>
     <message>
-      <source>Records starting at offset {offset} have just become eligible for compaction (min.compaction.lag.ms).</source>
+      <source>Records from offset {offset} onward have just become eligible for compaction (min.compaction.lag.ms).</source>
       <translation>오프셋 {offset}부터의 레코드는 방금 컴팩션할 수 있게 되었습니다(min.compaction.lag.ms).</translation>
     </message>
   </context>
@@ -1319,11 +1319,11 @@
       <translation>규칙 {rule}이(가) {detail} 주입</translation>
     </message>
     <message>
-      <source>delayed {detail} by rule {rule}</source>
+      <source>delayed for {detail} by rule {rule}</source>
       <translation>규칙 {rule}이(가) {detail} 지연</translation>
     </message>
     <message>
-      <source>throttled {detail} by rule {rule}</source>
+      <source>throttled for {detail} by rule {rule}</source>
       <translation>규칙 {rule}이(가) {detail} 속도 제한</translation>
     </message>
     <message>
@@ -1347,7 +1347,7 @@
       <translation>규칙 {rule}이(가) 보류</translation>
     </message>
     <message>
-      <source>session expired by rule {rule}</source>
+      <source>rule {rule} forced the session to expire</source>
       <translation>규칙 {rule}이(가) 세션 만료</translation>
     </message>
     <message>
@@ -1399,7 +1399,7 @@
       <translation>규칙 {rule} 끔</translation>
     </message>
     <message>
-      <source>held {api} request from {client} released</source>
+      <source>released the held {api} request from {client}</source>
       <translation>{client}의 보류된 {api} 해제</translation>
     </message>
     <message>
@@ -1427,7 +1427,7 @@
       <translation>처리 후</translation>
     </message>
     <message>
-      <source>from nodes</source>
+      <source>sent by cluster nodes</source>
       <translation>노드가 보낸 요청</translation>
     </message>
     <message>
@@ -1480,7 +1480,7 @@
   <context>
     <name>kafkalab/engine/tls/system_trust.py</name>
     <message>
-      <source>The certificate of {url} is not trusted ({reason}). Check the URL, or add the CA to the system trust store.</source>
+      <source>The certificate for {url} is not trusted ({reason}). Check the URL, or add the CA to the system trust store.</source>
       <translation>{url}의 인증서를 신뢰할 수 없습니다({reason}). 주소를 확인하거나 해당 CA를 시스템 인증서에 추가하세요.</translation>
     </message>
   </context>
@@ -1533,7 +1533,7 @@
       <translation>복제본 재할당됨</translation>
     </message>
     <message>
-      <source>a preferred election was requested</source>
+      <source>a preferred leader election was requested</source>
       <translation>선호 리더 선출 요청됨</translation>
     </message>
   </context>
@@ -1548,7 +1548,7 @@
       <translation>브로커 {broker_id}에 클러스터 {cluster_id}의 로그가 있지만 주키퍼에는 이 클러스터의 데이터가 없습니다. 주키퍼의 데이터 디렉터리를 복원하거나 zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>
-      <source>The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect.</source>
+      <source>The broker belongs to cluster {cluster_id}, but the cluster ID in ZooKeeper (/cluster/id) is {other}. Check zookeeper.connect.</source>
       <translation>브로커는 클러스터 {cluster_id}에 속하지만 주키퍼의 /cluster/id에는 {other}이(가) 있습니다. zookeeper.connect를 확인하세요.</translation>
     </message>
     <message>

@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/ui/features/failover/controller_steps.py</name>
     <message>
-      <source>{node} won against {ids}</source>
+      <source>{node} won the election against {ids}</source>
       <translation>{node} 승리, 상대 {ids}</translation>
     </message>
     <message>
@@ -20,7 +20,7 @@
       <translation>세션 만료</translation>
     </message>
     <message>
-      <source>of {node}</source>
+      <source>for {node}</source>
       <translation>{node}의 세션</translation>
     </message>
     <message>
@@ -95,7 +95,7 @@
       <translation>끝</translation>
     </message>
     <message>
-      <source>Duration ms</source>
+      <source>Duration (ms)</source>
       <translation>지속 시간(ms)</translation>
     </message>
   </context>
@@ -106,7 +106,7 @@
       <translation>장애 조치</translation>
     </message>
     <message>
-      <source>Once a topic exists, this view shows each partition's leaders over time and any periods without a leader.</source>
+      <source>Once you create a topic, this view shows which broker led each partition over time, including any periods without a leader.</source>
       <translation>토픽이 생기면 리더와 리더 공백이 여기에 표시됩니다.</translation>
     </message>
     <message>
@@ -114,7 +114,7 @@
       <translation>파티션 리더십, 최근 {span}</translation>
     </message>
     <message>
-      <source>Partition leadership, {span} until {time}</source>
+      <source>Partition leadership, {span} ending at {time}</source>
       <translation>파티션 리더십, {time}까지 {span}</translation>
     </message>
     <message>
@@ -146,7 +146,7 @@
       <translation>확대</translation>
     </message>
     <message>
-      <source>longest time without a leader {span}</source>
+      <source>longest time without a leader: {span}</source>
       <translation>최장 리더 공백 {span}</translation>
     </message>
     <message>
@@ -154,7 +154,7 @@
       <translation>{span} 동안 활성 컨트롤러 없음</translation>
     </message>
     <message>
-      <source>longest replication stall {span}</source>
+      <source>longest replication stall: {span}</source>
       <translation>최장 복제 정체 {span}</translation>
     </message>
     <message>
@@ -196,7 +196,7 @@
       <translation>{tp}: 복제 정체</translation>
     </message>
     <message numerus="yes">
-      <source>{n} partitions led by broker {id} the whole time</source>
+      <source>{n} partitions with no leader change (broker {id})</source>
       <translation>
         <numerusform>브로커 {id}이(가) 계속 리더였던 파티션 {n}개</numerusform>
       </translation>
@@ -304,7 +304,7 @@
       <translation>{count}개 정체 {seconds}초</translation>
     </message>
     <message>
-      <source>replication stalled {seconds} s</source>
+      <source>replication stalled for {seconds} s</source>
       <translation>복제 정체 {seconds}초</translation>
     </message>
     <message>

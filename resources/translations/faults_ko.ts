@@ -165,7 +165,7 @@
       <translation>다른 모든 노드</translation>
     </message>
     <message>
-      <source>Only the wall clock jumps. Timers, sessions and timeouts are not affected.</source>
+      <source>Only the wall clock changes. Timers, sessions and timeouts are not affected.</source>
       <translation>시스템 시각만 바뀝니다. 타이머, 세션, 제한 시간에는 영향이 없습니다.</translation>
     </message>
     <message>
@@ -280,7 +280,7 @@
       <translation>{node}의 송신 차단…</translation>
     </message>
     <message>
-      <source>Delay a link to {node}…</source>
+      <source>Add latency on a link to {node}…</source>
       <translation>{node}의 링크 지연…</translation>
     </message>
     <message>

@@ -282,7 +282,7 @@
       <translation>필터와 일치하는 토픽이나 애플리케이션이 없습니다.</translation>
     </message>
     <message>
-      <source>Prefix {prefix} is hidden</source>
+      <source>Names omit the prefix {prefix}</source>
       <translation>접두사 {prefix} 생략됨</translation>
     </message>
     <message numerus="yes">
@@ -461,7 +461,7 @@
       <translation>할당 대기 중</translation>
     </message>
     <message>
-      <source>no partition left to assign</source>
+      <source>no partitions left to assign</source>
       <translation>할당할 파티션 없음</translation>
     </message>
   </context>

@@ -8,7 +8,7 @@
       <translation>용어집</translation>
     </message>
     <message>
-      <source>More in the manual</source>
+      <source>Read more in the manual</source>
       <translation>설명서에서 더 보기</translation>
     </message>
     <message>

@@ -43,7 +43,7 @@
       <translation>세션 시간 초과를 기다리지 않고 리밸런스합니다. 아직 실행 중인 컨슈머는 다시 참여합니다.</translation>
     </message>
     <message>
-      <source>Remove members of {group}</source>
+      <source>Remove members from {group}</source>
       <translation>{group} 멤버 제거</translation>
     </message>
     <message>
@@ -63,7 +63,7 @@
       <translation>{partitions} 파티션의 할당이 해제됩니다.</translation>
     </message>
     <message>
-      <source>New members will start according to share.auto.offset.reset. No records are deleted. This cannot be undone.</source>
+      <source>New members will start at the position set by share.auto.offset.reset. No records are deleted. This cannot be undone.</source>
       <translation>새 멤버는 share.auto.offset.reset이 정하는 곳에서 시작합니다. 레코드는 삭제되지 않습니다. 되돌릴 수 없습니다.</translation>
     </message>
     <message>
@@ -71,11 +71,11 @@
       <translation>그룹 삭제</translation>
     </message>
     <message>
-      <source>New consumers will start according to auto.offset.reset. No records are deleted, and Undo restores the offsets.</source>
+      <source>New consumers will start at the position set by auto.offset.reset. No records are deleted, and Undo restores the offsets.</source>
       <translation>이후 컨슈머는 auto.offset.reset에 따라 시작합니다. 레코드는 삭제되지 않으며, 실행 취소로 오프셋을 복원할 수 있습니다.</translation>
     </message>
     <message numerus="yes">
-      <source>Deletes {group} with {n} committed offsets.</source>
+      <source>Deletes {group} and its {n} committed offsets.</source>
       <translation>
         <numerusform>{group} 그룹과 커밋된 오프셋 {n}개를 삭제합니다.</numerusform>
       </translation>
@@ -112,11 +112,11 @@
       <translation>커밋 시각</translation>
     </message>
     <message>
-      <source>Lag records</source>
+      <source>Lag (records)</source>
       <translation>랙(레코드)</translation>
     </message>
     <message>
-      <source>Lag ms</source>
+      <source>Lag (ms)</source>
       <translation>랙(ms)</translation>
     </message>
   </context>
@@ -237,7 +237,7 @@
       </translation>
     </message>
     <message>
-      <source>The lag does not include {partitions}, for which no offset has been committed. auto.offset.reset determines where consumers start reading.</source>
+      <source>The lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset determines where consumers start reading.</source>
       <translation>커밋된 오프셋이 없어 {partitions}의 레코드는 세지 않았습니다. 이 파티션은 auto.offset.reset을 따릅니다.</translation>
     </message>
     <message>
@@ -245,7 +245,7 @@
       <translation>{group}에 멤버가 없습니다.</translation>
     </message>
     <message>
-      <source>coordinator: broker {id}, down</source>
+      <source>coordinator: broker {id} (down)</source>
       <translation>코디네이터: 브로커 {id}, 다운</translation>
     </message>
     <message>
@@ -413,8 +413,8 @@
       <translation>변경</translation>
     </message>
     <message>
-      <source>Why</source>
-      <translation>원인</translation>
+      <source>Reason</source>
+      <translation>이유</translation>
     </message>
     <message>
       <source>Partition assignments by member</source>
@@ -433,7 +433,7 @@
       <translation>최근 2분의 랙</translation>
     </message>
     <message>
-      <source>Rebalances of this group</source>
+      <source>Group rebalances</source>
       <translation>이 그룹의 리밸런스</translation>
     </message>
     <message>
@@ -449,7 +449,7 @@
       <translation>컨슈머 그룹의 상태, 할당, 랙이 여기에 표시됩니다. 아직 그룹이 없습니다. 컨슈머를 연결하거나 데모 트래픽을 시작하세요.</translation>
     </message>
     <message numerus="yes">
-      <source>Lag, last two minutes · now {n} records · {span}</source>
+      <source>Lag over the last 2 min · currently {n} records · {span}</source>
       <translation>
         <numerusform>최근 2분의 랙 · 현재 레코드 {n}개 · {span}</numerusform>
       </translation>
@@ -559,7 +559,7 @@
       <translation>이 오프셋 삭제</translation>
     </message>
     <message>
-      <source>{group} was reset</source>
+      <source>Offsets for {group} were reset</source>
       <translation>{group} 재설정됨</translation>
     </message>
     <message>
@@ -737,7 +737,7 @@
       <translation>선택…</translation>
     </message>
     <message>
-      <source>All group topics</source>
+      <source>All consumed topics</source>
       <translation>그룹의 모든 토픽</translation>
     </message>
   </context>

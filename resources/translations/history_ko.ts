@@ -60,7 +60,7 @@
       <translation>결과</translation>
     </message>
     <message>
-      <source>The guarantee was upheld.</source>
+      <source>The guarantee held.</source>
       <translation>보장이 지켜졌습니다.</translation>
     </message>
     <message>

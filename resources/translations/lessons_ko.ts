@@ -116,7 +116,7 @@
       <translation>블록은 ```lesson, ```sh 또는 ```python으로 시작합니다. 이 줄이 닫을 블록은 없습니다.</translation>
     </message>
     <message>
-      <source>This code block is not closed. Add a line with ``` at its end.</source>
+      <source>This code block is not closed. Add a closing ``` line.</source>
       <translation>이 블록을 닫는 ``` 줄이 없습니다.</translation>
     </message>
     <message>
@@ -181,7 +181,7 @@
       <translation>여기에 '{what}' 항목이 레슨에는 {wanted}개, 번역에는 {found}개 있습니다.</translation>
     </message>
     <message>
-      <source>The translation marks a different answer as correct than the original lesson does.</source>
+      <source>The translation and the original lesson mark different answers as correct.</source>
       <translation>레슨에는 다른 보기가 정답으로 표시되어 있습니다.</translation>
     </message>
     <message>
@@ -201,7 +201,7 @@
       <translation>'{key}:' 항목이 두 번 있습니다.</translation>
     </message>
     <message>
-      <source>'{key}:' also needs '{other}:' in the same step. Add the missing line.</source>
+      <source>'{key}:' requires '{other}:' in the same step. Add the missing line.</source>
       <translation>'{key}:' 항목에는 '{other}:' 항목도 필요합니다.</translation>
     </message>
     <message>
@@ -209,7 +209,7 @@
       <translation>'{key}:' 항목은 '{other}:' 항목과 함께 쓸 수 없습니다.</translation>
     </message>
     <message>
-      <source>Write 'Question:', then two or more choices with '- [ ]'. Mark the correct choice with '- [x]'.</source>
+      <source>Write 'Question:', followed by two or more choices that start with '- [ ]'. Mark the correct choice with '- [x]'.</source>
       <translation>'Question:' 다음에 '- [ ]' 보기를 둘 이상 쓰고, 정답은 '- [x]'로 표시하세요.</translation>
     </message>
     <message>
@@ -248,7 +248,7 @@
       <translation>닫는 따옴표가 없습니다.</translation>
     </message>
     <message>
-      <source>The condition does not say which value to check. Example: leader orders-0</source>
+      <source>The condition must specify a value to check, for example: leader orders-0</source>
       <translation>측정 항목이 없습니다. 예: leader orders-0</translation>
     </message>
   </context>

@@ -14,7 +14,7 @@
       <translation>시계 {offset}</translation>
     </message>
     <message>
-      <source>fenced {time}</source>
+      <source>fenced at {time}</source>
       <translation>{time} 펜싱됨</translation>
     </message>
     <message>
@@ -93,11 +93,11 @@
       <translation>복제</translation>
     </message>
     <message>
-      <source>Each replica is labeled with its partition number, and each controller with its ID and high watermark.</source>
+      <source>Each replica is labeled with its partition number. Each controller shows its ID and high watermark.</source>
       <translation>복제본에는 파티션 번호가, 컨트롤러에는 ID와 하이 워터마크가 표시됩니다.</translation>
     </message>
     <message>
-      <source>Each replica is labeled with its partition number, and each ZooKeeper session with the time until it expires.</source>
+      <source>Each replica is labeled with its partition number. Each ZooKeeper session shows the time left until it expires.</source>
       <translation>복제본에는 파티션 번호가, 세션에는 남은 시간이 표시됩니다.</translation>
     </message>
   </context>
@@ -264,7 +264,7 @@
       <translation>리더 · 에포크 {epoch}</translation>
     </message>
     <message>
-      <source>{words} · ▲ clock</source>
+      <source>{words} · ▲ clock skew</source>
       <translation>{words} · ▲ 시계</translation>
     </message>
     <message>
@@ -287,8 +287,8 @@
       <translation>클라이언트</translation>
     </message>
     <message>
-      <source>differs</source>
-      <translation>서로 다름</translation>
+      <source>asymmetric</source>
+      <translation>방향마다 다름</translation>
     </message>
   </context>
   <context>
@@ -423,7 +423,7 @@
       <translation>원인: {cause}</translation>
     </message>
     <message numerus="yes">
-      <source>{n} replicas: {count} leading, {total} in sync</source>
+      <source>{n} replicas: {count} as leader, {total} in sync</source>
       <translation>
         <numerusform>복제본 {n}개 중 리더 {count}개, ISR {total}개</numerusform>
       </translation>
@@ -507,7 +507,7 @@
       </translation>
     </message>
     <message>
-      <source>produces {produce_rate} · fetches {fetch_rate}</source>
+      <source>producing {produce_rate} · fetching {fetch_rate}</source>
       <translation>전송 {produce_rate} · 페치 {fetch_rate}</translation>
     </message>
     <message>
@@ -599,7 +599,7 @@ Kafka 클라이언트를 {address}에 연결하면 여기에 표시됩니다.</t
       <translation>직접 해 보기</translation>
     </message>
     <message>
-      <source>A topic is split into partitions, and a record's key selects the partition. The partition's leader (★) appends the record, and the followers on other brokers copy it.</source>
+      <source>A topic is split into partitions, and a record's key determines which partition it goes to. The partition's leader (★) appends the record, and the followers on other brokers copy it.</source>
       <translation>토픽은 파티션으로 나뉘며, 레코드의 키가 파티션을 결정합니다. 파티션의 리더(★)가 레코드를 추가하고, 다른 브로커의 팔로워가 이를 복제합니다.</translation>
     </message>
     <message>
@@ -621,7 +621,7 @@ Kafka 클라이언트를 {address}에 연결하면 여기에 표시됩니다.</t
     <message>
       <source>Kafka stores events, such as orders, as records in a topic. Producers, on the left, send the records to servers called brokers.
 
-Each moving label is a real record and shows its key.</source>
+Each moving label represents a real record and shows its key.</source>
       <translation>Kafka는 주문 같은 이벤트를 토픽에 레코드로 저장합니다. 왼쪽의 프로듀서가 브로커라는 서버로 레코드를 전송합니다.
 
 움직이는 라벨은 실제 레코드이며 그 키를 보여 줍니다.</translation>
@@ -659,7 +659,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>{node} 강제 종료</translation>
     </message>
     <message>
-      <source>The ZooKeeper session of {node} expired, and the controller detected that its znode was deleted. Leadership (★) moved to in-sync replicas, and clients switch over automatically.</source>
+      <source>The ZooKeeper session for {node} expired, and the controller detected that the broker's znode was deleted. Leadership (★) moved to in-sync replicas. Clients switch to the new leaders automatically.</source>
       <translation>{node}의 주키퍼 세션이 만료되어 컨트롤러가 znode 삭제를 감지했습니다. 동기화된 복제본이 리더(★)가 되었고, 클라이언트는 자동으로 전환합니다.</translation>
     </message>
     <message>
@@ -667,7 +667,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>새 리더가 선출되었습니다</translation>
     </message>
     <message>
-      <source>The partitions that this broker led are unavailable for reads and writes. Failover starts when the broker's ZooKeeper session expires.</source>
+      <source>The partitions led by this broker are unavailable for reads and writes. Failover starts when the broker's ZooKeeper session expires.</source>
       <translation>이 브로커가 리더였던 파티션은 읽을 수도 쓸 수도 없습니다. 주키퍼 세션이 만료되면 장애 조치가 시작됩니다.</translation>
     </message>
     <message>
@@ -679,7 +679,7 @@ Each moving label is a real record and shows its key.</source>
       <translation>세션의 남은 시간은 카드에 표시됩니다.</translation>
     </message>
     <message>
-      <source>The controller fenced {node} because its heartbeats stopped. Leadership (★) moved to in-sync replicas, and clients switch over automatically.</source>
+      <source>The controller stopped receiving heartbeats from {node} and fenced it. Leadership (★) moved to in-sync replicas. Clients switch to the new leaders automatically.</source>
       <translation>하트비트가 끊겨 컨트롤러가 {node}을(를) 펜싱했습니다. 동기화된 복제본이 리더(★)가 되었고, 클라이언트는 자동으로 전환합니다.</translation>
     </message>
     <message>

@@ -52,11 +52,11 @@
       <translation>주키퍼</translation>
     </message>
     <message>
-      <source>Migrate one step</source>
+      <source>Run next step</source>
       <translation>한 단계 마이그레이션</translation>
     </message>
     <message>
-      <source>All steps…</source>
+      <source>Run all steps…</source>
       <translation>모든 단계…</translation>
     </message>
     <message>
@@ -83,7 +83,7 @@
       <translation>마이그레이션이 끝났습니다.</translation>
     </message>
     <message>
-      <source>The migration is finalized. Metadata changes are no longer written to ZooKeeper.</source>
+      <source>The migration has already been finalized. Metadata changes are no longer written to ZooKeeper.</source>
       <translation>마이그레이션이 확정되었습니다. 주키퍼는 더 이상 메타데이터 변경을 받지 않습니다.</translation>
     </message>
     <message>
@@ -143,7 +143,7 @@
       <translation>사본이 있지만 최근 변경이 빠져 있을 수 있습니다.</translation>
     </message>
     <message>
-      <source>Synchronized up to offset {offset} of {latest}.</source>
+      <source>Synchronized up to offset {offset} (latest: {latest}).</source>
       <translation>오프셋 {latest} 중 {offset}까지 동기화되었습니다.</translation>
     </message>
     <message>
@@ -207,7 +207,7 @@
       <translation>브로커를 KRaft로 재시작</translation>
     </message>
     <message>
-      <source>Brokers restart one at a time, once all partitions are in sync, and keep their logs. You can still roll back.</source>
+      <source>Brokers restart one at a time and keep their logs. Each restart waits until all partitions are in sync. You can still roll back.</source>
       <translation>모든 파티션이 동기화되면 로그를 유지한 채 하나씩 재시작합니다. 아직 롤백할 수 있습니다.</translation>
     </message>
     <message>

@@ -60,7 +60,7 @@
       <translation>다운된 노드 모두 재시작</translation>
     </message>
     <message>
-      <source>Brokers start last so that the quorum is available.</source>
+      <source>Brokers start last because they need the quorum to be available.</source>
       <translation>브로커가 쿼럼을 찾을 수 있도록 브로커를 마지막에 시작합니다.</translation>
     </message>
     <message>

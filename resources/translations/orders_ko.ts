@@ -48,7 +48,7 @@
       <translation>트랜잭션 ID</translation>
     </message>
     <message>
-      <source>from nodes</source>
+      <source>sent by cluster nodes</source>
       <translation>노드가 보낸 요청</translation>
     </message>
     <message>

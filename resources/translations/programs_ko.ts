@@ -232,7 +232,7 @@
       <translation>{topics} → {topic} 복사</translation>
     </message>
     <message>
-      <source>reads {topics} for {group}</source>
+      <source>reads {topics} in group {group}</source>
       <translation>{topics} 읽기({group} 그룹)</translation>
     </message>
     <message>
@@ -297,7 +297,7 @@
       <translation>버퍼</translation>
     </message>
     <message>
-      <source>Average batch</source>
+      <source>Avg. batch size</source>
       <translation>평균 배치</translation>
     </message>
     <message>
@@ -371,7 +371,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>The client last reported {n} acquired records. They were released to the other members when the connection closed.</source>
+      <source>The client last reported {n} acquired records. They were released for redelivery to other members when the connection closed.</source>
       <translation>
         <numerusform>마지막 보고 때 레코드 {n}개를 보유하고 있었습니다. 연결이 끊기면서 다른 멤버에게 반납되었습니다.</numerusform>
       </translation>

@@ -32,7 +32,7 @@
       <translation>차이점</translation>
     </message>
     <message>
-      <source>the time currently shown</source>
+      <source>the time you are viewing</source>
       <translation>표시 중인 시점</translation>
     </message>
     <message>
@@ -48,7 +48,7 @@
       <translation>녹화의 끝</translation>
     </message>
     <message>
-      <source>{time} is not in the recording.</source>
+      <source>{time} is outside the recording's time range.</source>
       <translation>{time} 시점은 녹화에 없습니다.</translation>
     </message>
     <message>
@@ -141,7 +141,7 @@
       <translation>시간 이동</translation>
     </message>
     <message>
-      <source>Lists the leaders, ISRs, assignments, offsets and configs that differ</source>
+      <source>Shows changes in leaders, ISRs, assignments, offsets and configs</source>
       <translation>서로 다른 리더, ISR, 할당, 오프셋, 설정을 나열합니다</translation>
     </message>
   </context>

@@ -156,11 +156,11 @@
       <translation>일부 레코드는 압축해야만 토픽의 max.message.bytes에 맞습니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>Records without a value are tombstones. Lines: {lines}.</source>
+      <source>Records without a value are imported as tombstones. Lines: {lines}.</source>
       <translation>값이 없는 레코드는 툼스톤입니다. 줄: {lines}.</translation>
     </message>
     <message>
-      <source>The records are written in the order of their offsets, not in the order of the file.</source>
+      <source>The records are written in offset order, not in the order they appear in the file.</source>
       <translation>레코드는 파일의 순서가 아니라 오프셋 순서로 씁니다.</translation>
     </message>
     <message>
@@ -188,11 +188,11 @@
       <translation>{name} 파일이 검사 후에 바뀌었습니다. 다시 읽으세요.</translation>
     </message>
     <message>
-      <source>A key field can only be used when each object or row is imported as the record value.</source>
+      <source>A key field can only be used when entire JSON objects or table rows are imported as record values.</source>
       <translation>각 객체나 행이 값일 때만 필드에서 키를 가져올 수 있습니다.</translation>
     </message>
     <message>
-      <source>The record has no “value” field. Add the field, or import each object or row as a record value.</source>
+      <source>The record has no “value” field. Add the field, or import entire JSON objects or table rows as record values.</source>
       <translation>레코드에 “value” 필드가 없습니다. 필드를 추가하거나 내용을 값으로 가져오세요.</translation>
     </message>
     <message>
@@ -200,7 +200,7 @@
       <translation>키로 사용할 “{name}” 필드가 없습니다.</translation>
     </message>
     <message>
-      <source>The schema expects strings where the row has numbers or booleans. Import these columns as text: {names}.</source>
+      <source>The row contains numbers or booleans, but the schema expects strings. Import these columns as text: {names}.</source>
       <translation>스키마는 텍스트를 요구하는데 행에는 숫자나 불리언이 있습니다. 다음 열을 텍스트 열로 지정하세요: {names}.</translation>
     </message>
     <message>
@@ -208,11 +208,11 @@
       <translation>다음 필드는 제외됩니다: {names}.</translation>
     </message>
     <message>
-      <source>These text columns were not found in the table: {names}.</source>
+      <source>These columns were specified as text columns, but are not in the table: {names}.</source>
       <translation>표에 다음 텍스트 열이 없습니다: {names}.</translation>
     </message>
     <message>
-      <source>The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” in line {line}. Write numbers like 1234.5, or make it a text column.</source>
+      <source>The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” on line {line}. Use a number format such as 1234.5, or import the column as text.</source>
       <translation>“{name}” 열에 숫자와 텍스트가 섞여 있거나 지역 표기의 숫자가 있습니다: {line}번째 줄의 “{cell}”. 숫자를 1234.5처럼 쓰거나 텍스트 열로 지정하세요.</translation>
     </message>
     <message>
@@ -227,7 +227,7 @@
   <context>
     <name>kafkalab/records/files/layouts.py</name>
     <message>
-      <source>The fields look like Kafka records, but the key or value field is missing. Each whole entry is imported as a record value.</source>
+      <source>The entries look like Kafka records but are missing the key or value field, so the entire entry is used as the record value.</source>
       <translation>필드 이름은 레코드와 같지만 키나 값이 없습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -239,11 +239,11 @@
       <translation>key, value, timestamp처럼 열 이름을 지정하세요.</translation>
     </message>
     <message>
-      <source>The objects have only a “value” field. Its content is imported as the record value.</source>
+      <source>Each object contains only a “value” field, which is imported as the record value.</source>
       <translation>객체에 “value” 필드만 있어 그 내용을 값으로 가져옵니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like a record with key and value, but line {other} does not. Each whole entry is imported as a record value.</source>
+      <source>Line {line} looks like a key-value record, but line {other} does not. All entries are therefore imported in full as record values.</source>
       <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 {other}번째 줄은 그렇지 않습니다. 각 항목 전체를 값으로 가져옵니다.</translation>
     </message>
     <message>
@@ -251,7 +251,7 @@
       <translation>{line}번째 줄 안에 레코드 목록이 있으며, 전체를 값 하나로 가져옵니다.</translation>
     </message>
     <message>
-      <source>Line {line} looks like a record with key and value, but the file does not start with JSON.</source>
+      <source>Line {line} looks like a key-value record, but the file does not start with JSON.</source>
       <translation>{line}번째 줄은 키와 값이 있는 레코드처럼 보이지만 파일이 JSON으로 시작하지 않습니다.</translation>
     </message>
     <message>
@@ -274,7 +274,7 @@
       <translation>컴팩션 토픽 {topic}에는 키가 필요한데 이 레코드에는 없습니다.</translation>
     </message>
     <message>
-      <source>The topic's {setting} does not allow the timestamp {time}. Change the config, or import without timestamps.</source>
+      <source>The timestamp {time} is outside the range allowed by the topic's {setting}. Change the config, or import without timestamps.</source>
       <translation>토픽의 {setting} 설정이 타임스탬프 {time} 값을 허용하지 않습니다. 설정을 바꾸거나 타임스탬프를 유지하지 마세요.</translation>
     </message>
     <message>
@@ -317,7 +317,7 @@
       <translation>각 줄이 값입니다.</translation>
     </message>
     <message>
-      <source>Each row is imported as a JSON object in the record value.</source>
+      <source>Each row is converted to a JSON object and imported as a record value.</source>
       <translation>각 행은 JSON 객체가 되어 값으로 들어갑니다.</translation>
     </message>
     <message>
@@ -344,11 +344,11 @@
       <translation>{program}의 CSV이며, 여기서는 레코드를 정확히 복원할 수 없습니다. JSON으로 내보내세요.</translation>
     </message>
     <message>
-      <source>Redpanda Console did not export all bytes of this record. Export it with “Include raw data”.</source>
+      <source>Redpanda Console did not export this record in full. Export it with “Include raw data”.</source>
       <translation>Redpanda Console이 이 레코드의 바이트를 모두 저장하지 않았습니다. “Include raw data”를 켜고 저장하세요.</translation>
     </message>
     <message>
-      <source>{program} did not export all bytes of this record. Export the topic with kafkalab export.</source>
+      <source>{program} did not export this record in full. Export the topic with kafkalab export.</source>
       <translation>{program}에서 이 레코드의 바이트를 모두 저장하지 않았습니다. kafkalab export로 토픽을 내보내세요.</translation>
     </message>
     <message>
@@ -379,7 +379,7 @@
       <translation>구분자를 찾지 못해 열이 하나인 표로 읽습니다.</translation>
     </message>
     <message>
-      <source>Line {line} is read as data, but looks like a header: “{cells}”.</source>
+      <source>Line {line} looks like a header but is treated as data: “{cells}”.</source>
       <translation>{line}번째 줄을 데이터로 읽지만 머리글처럼 보입니다: “{cells}”.</translation>
     </message>
     <message>
@@ -391,7 +391,7 @@
       <translation>{line}번째 줄이 데이터처럼 보여 머리글 없이 표를 읽습니다: “{cells}”.</translation>
     </message>
     <message>
-      <source>Line {line} is used as the header, but could be data: “{cells}”.</source>
+      <source>Line {line} is used as the header, but it may be a data row: “{cells}”.</source>
       <translation>{line}번째 줄을 머리글로 읽지만 데이터일 수도 있습니다: “{cells}”.</translation>
     </message>
     <message>
@@ -453,7 +453,7 @@
       <translation>두 번 정의되었습니다: {name}</translation>
     </message>
     <message>
-      <source>The attribute '{name}' is missing in {found}</source>
+      <source>The attribute '{name}' is missing from {found}</source>
       <translation>'{name}' 속성이 없습니다: {found}</translation>
     </message>
     <message>
@@ -502,7 +502,7 @@
   <context>
     <name>kafkalab/records/formats/frames.py</name>
     <message>
-      <source>The compressed data in this record is damaged.</source>
+      <source>The compressed data in this record is corrupt.</source>
       <translation>이 레코드의 압축 데이터가 손상되었습니다.</translation>
     </message>
     <message>
@@ -543,7 +543,7 @@
   <context>
     <name>kafkalab/records/formats/json_schema.py</name>
     <message>
-      <source>The record was not validated because validation against this schema timed out.</source>
+      <source>Schema validation timed out, so the record was not validated.</source>
       <translation>레코드를 검사하지 않았습니다. 이 스키마로는 너무 오래 걸립니다.</translation>
     </message>
     <message>
@@ -623,7 +623,7 @@
   <context>
     <name>kafkalab/records/formats/plain.py</name>
     <message>
-      <source>Not UTF-8 text at byte {position}.</source>
+      <source>Invalid UTF-8 at byte {position}.</source>
       <translation>바이트 위치 {position}에서 UTF-8 텍스트가 아닙니다.</translation>
     </message>
     <message>
@@ -666,11 +666,11 @@
       <translation>스키마가 너무 큽니다. import한 파일을 포함해 파일 {files}개, {megabytes} MB, import 깊이 {depth}단계까지 가능합니다.</translation>
     </message>
     <message>
-      <source>The Protobuf compiler failed on this schema. Choose a descriptor set from protoc instead.</source>
+      <source>The Protobuf compiler failed on this schema. Use a descriptor set generated by protoc instead.</source>
       <translation>Protobuf 컴파일러가 이 스키마를 처리하지 못했습니다. 대신 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
     </message>
     <message>
-      <source>Compiling the schema timed out after {seconds} s. Select it again to retry, or use a descriptor set from protoc.</source>
+      <source>Compiling the schema timed out after {seconds} s. Select it again to retry, or use a descriptor set generated by protoc.</source>
       <translation>스키마가 {seconds}초 안에 컴파일되지 않았습니다. 다시 선택하거나 protoc로 만든 디스크립터 세트를 선택하세요.</translation>
     </message>
     <message>
@@ -744,7 +744,7 @@
       <translation>{field} 필드에 필요한 값: {reason}</translation>
     </message>
     <message>
-      <source>{field} can have only one of {first} and {second}.</source>
+      <source>Only one of {first} and {second} can be set in {field}.</source>
       <translation>{field}에는 {first}, {second} 중 하나만 쓸 수 있습니다.</translation>
     </message>
     <message>
@@ -776,7 +776,7 @@
       <translation>{type} 범위 안의 숫자</translation>
     </message>
     <message>
-      <source>bytes in base64, like "aGk="</source>
+      <source>base64-encoded bytes, such as "aGk="</source>
       <translation>"aGk=" 같은 base64 바이트</translation>
     </message>
     <message>
@@ -795,7 +795,7 @@
       <translation>데이터가 {name} 스키마와 맞지 않습니다.</translation>
     </message>
     <message>
-      <source>The schema has no message {name}. Choose the schema again.</source>
+      <source>The schema has no message type named {name}. Choose the schema again.</source>
       <translation>스키마에 {name} 메시지가 없습니다. 스키마를 다시 선택하세요.</translation>
     </message>
     <message>
@@ -818,7 +818,7 @@
       <translation>스키마 레지스트리를 쓰는 데이터로 보입니다. 형식에서 스키마 레지스트리나 스키마 파일을 선택하세요.</translation>
     </message>
     <message>
-      <source>This looks like {framing} data with schema {id}. Choose that schema's file as the format.</source>
+      <source>This looks like {framing} data written with schema {id}. To decode it, choose the matching schema file as the format.</source>
       <translation>스키마가 {id}인 {framing} 형식으로 보입니다. 그 스키마의 파일을 형식으로 선택하세요.</translation>
     </message>
   </context>
@@ -900,7 +900,7 @@
       <translation>{path} 파일이 없습니다. 스키마를 다시 선택하세요.</translation>
     </message>
     <message>
-      <source>{name} is too large to be a schema.</source>
+      <source>{name} exceeds the maximum schema size.</source>
       <translation>{name} 파일은 스키마로 쓰기에 너무 큽니다.</translation>
     </message>
     <message>
@@ -971,7 +971,7 @@
   <context>
     <name>kafkalab/records/search/expressions.py</name>
     <message>
-      <source>It is too complex to evaluate. Remove any list or object constructors, and use at most four function calls.</source>
+      <source>The expression is too complex to evaluate. Remove any list or object constructors, and use at most four function calls.</source>
       <translation>너무 복잡하여 계산할 수 없습니다. 목록이나 객체를 만들지 말고 함수는 4개까지만 호출하세요.</translation>
     </message>
     <message>
@@ -998,7 +998,7 @@
       <translation>올바른 정규식이 아닙니다: {reason}. RE2 문법을 따르며 전후방 탐색과 역참조는 쓸 수 없습니다.</translation>
     </message>
     <message>
-      <source>The regular expression is too complex. Use fewer repetition operators or smaller repeat counts.</source>
+      <source>The regular expression is too complex. Use fewer quantifiers or smaller repeat counts.</source>
       <translation>이 정규식은 너무 오래 걸립니다. 반복의 개수나 횟수를 줄이세요.</translation>
     </message>
   </context>
@@ -1039,7 +1039,7 @@
       <translation>“{text}”: 기간이 너무 깁니다.</translation>
     </message>
     <message>
-      <source>“{text}” is not a time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.</source>
+      <source>“{text}” is not a valid time. Use a value such as 13:50, -2h, yesterday 9:00 or 2026-03-01 13:50:07.</source>
       <translation>“{text}”은(는) 시각이 아닙니다. 13:50, 2시간 전, 어제 9:00, 2026-03-01 13:50:07처럼 입력하세요.</translation>
     </message>
   </context>
@@ -1065,11 +1065,11 @@
       <translation>지정한 수부터 차례로 증가</translation>
     </message>
     <message>
-      <source>A random whole number</source>
+      <source>A random integer</source>
       <translation>임의의 정수</translation>
     </message>
     <message>
-      <source>A random number with decimal places</source>
+      <source>A random decimal number</source>
       <translation>소수점이 있는 임의의 수</translation>
     </message>
     <message>
@@ -1089,7 +1089,7 @@
       <translation>임의의 UUID</translation>
     </message>
     <message>
-      <source>The time in ISO 8601</source>
+      <source>The current time in ISO 8601 format</source>
       <translation>현재 시각(ISO 8601)</translation>
     </message>
     <message>
@@ -1109,7 +1109,7 @@
       <translation>{name} 생성기가 없습니다. 사용할 수 있는 생성기: {names}</translation>
     </message>
     <message>
-      <source>The arguments of the generator {name} may have at most {count} characters.</source>
+      <source>The arguments to the {name} generator must not exceed {count} characters.</source>
       <translation>{name} 생성기의 인수는 최대 {count}자까지 쓸 수 있습니다.</translation>
     </message>
     <message>
@@ -1168,7 +1168,7 @@
       <translation>키 {key} + 값 {value} + 헤더 {headers}바이트</translation>
     </message>
     <message>
-      <source>The value is null. In a compacted topic this is a tombstone, which deletes its key.</source>
+      <source>The value is null. In a compacted topic, this is a tombstone, which marks the key for deletion.</source>
       <translation>값이 null입니다. 컴팩션 토픽에서는 해당 키를 삭제하는 툼스톤입니다.</translation>
     </message>
     <message>
@@ -1239,7 +1239,7 @@
       <translation>레코드 찾기</translation>
     </message>
     <message>
-      <source>Browse and search the records of the topic</source>
+      <source>Browse and search the records in the topic</source>
       <translation>토픽의 레코드를 살펴보고 검색합니다</translation>
     </message>
     <message>
@@ -1360,7 +1360,7 @@
       <translation>오프셋, 13:50, 2시간 전</translation>
     </message>
     <message>
-      <source>Enter an offset, a negative number (-100 for the last 100 records of each partition), or a time (13:50, -2h, yesterday 9:00)</source>
+      <source>Enter an offset, a negative number (-100 for the last 100 records in each partition), or a time (13:50, -2h, yesterday 9:00)</source>
       <translation>오프셋, -100(파티션마다 마지막 100개) 또는 시각: 13:50, 2시간 전, 어제 9:00</translation>
     </message>
     <message>
@@ -1368,7 +1368,7 @@
       <translation>실시간 보기</translation>
     </message>
     <message>
-      <source>Add new records at the top as they are written</source>
+      <source>Show new records at the top as they arrive</source>
       <translation>새 레코드가 기록되는 대로 맨 위에 추가합니다</translation>
     </message>
     <message>
@@ -1435,7 +1435,7 @@
       <translation>예시</translation>
     </message>
     <message>
-      <source>How to search</source>
+      <source>Search help</source>
       <translation>검색 방법</translation>
     </message>
     <message>
@@ -1458,7 +1458,7 @@
       <translation>더 보기</translation>
     </message>
     <message>
-      <source>Open in a window</source>
+      <source>Open in a new window</source>
       <translation>새 창에서 열기</translation>
     </message>
     <message>
@@ -1466,7 +1466,7 @@
       <translation>이 키를 가진 레코드만 표시</translation>
     </message>
     <message>
-      <source>Show partition from this offset</source>
+      <source>Browse partition from this offset</source>
       <translation>이 파티션을 여기부터 표시</translation>
     </message>
     <message>
@@ -1534,7 +1534,7 @@
       <translation>다시 읽기</translation>
     </message>
     <message>
-      <source>All records of {name}</source>
+      <source>All records in {name}</source>
       <translation>{name}의 모든 레코드</translation>
     </message>
     <message>
@@ -1542,7 +1542,7 @@
       <translation>모든 검색 결과</translation>
     </message>
     <message>
-      <source>All records from the chosen offset or time</source>
+      <source>All records starting at the selected offset or time</source>
       <translation>지정한 오프셋 또는 시각 이후의 모든 레코드</translation>
     </message>
     <message numerus="yes">
@@ -1552,7 +1552,7 @@
       </translation>
     </message>
     <message>
-      <source>Search the rest</source>
+      <source>Continue searching</source>
       <translation>나머지 검색</translation>
     </message>
     <message numerus="yes">
@@ -1589,7 +1589,7 @@
       <translation>중단됨</translation>
     </message>
     <message>
-      <source>This record's transaction was aborted. Consumers with read_committed skip the record.</source>
+      <source>This record's transaction was aborted. Consumers that use read_committed skip the record.</source>
       <translation>트랜잭션이 중단되었습니다. read_committed 컨슈머는 이 레코드를 건너뜁니다.</translation>
     </message>
     <message>
@@ -1597,7 +1597,7 @@
       <translation>미확정</translation>
     </message>
     <message>
-      <source>This transaction or an earlier transaction was still open when the record was read. Reload to see whether the record was committed.</source>
+      <source>When this record was read, its transaction (or an earlier one) was still open. Reload to see whether the record was committed.</source>
       <translation>읽을 당시 이 트랜잭션이나 앞선 트랜잭션이 진행 중이었습니다. 결과를 보려면 다시 읽으세요.</translation>
     </message>
     <message>
@@ -1647,7 +1647,7 @@
       <translation>{time}부터</translation>
     </message>
     <message>
-      <source>ordered by offset in each partition, not by time</source>
+      <source>ordered by offset within each partition, not by time</source>
       <translation>시간순이 아닌 파티션별 오프셋순</translation>
     </message>
     <message numerus="yes">

@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/registry/schemas/avro_compatibility.py</name>
     <message>
-      <source>The union in {reader} has no branch for the type {written} in {writer}.</source>
+      <source>The union in {reader} does not include the type {written}, which is used in {writer}.</source>
       <translation>{reader}의 유니온에 {writer}의 {written} 타입을 읽을 수 있는 타입이 없습니다.</translation>
     </message>
     <message>
@@ -81,14 +81,14 @@
       <translation>이전 스키마</translation>
     </message>
     <message>
-      <source>The type {read} in {reader} cannot read the type {written} in {writer}.</source>
+      <source>Data written as {written} in {writer} cannot be read as {read} in {reader}.</source>
       <translation>{reader}의 {read} 타입으로는 {writer}의 {written} 타입을 읽을 수 없습니다.</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/registry/schemas/json_compatibility.py</name>
     <message>
-      <source>The union in {reader} has no branch for the type {written} in {writer}.</source>
+      <source>The union in {reader} does not include the type {written}, which is used in {writer}.</source>
       <translation>{reader}의 유니온에 {writer}의 {written} 타입을 읽을 수 있는 타입이 없습니다.</translation>
     </message>
     <message>

@@ -24,11 +24,11 @@
       <translation>위에서 행을 선택하면 필드가 표시됩니다.</translation>
     </message>
     <message>
-      <source>of the request</source>
+      <source>(request)</source>
       <translation>요청</translation>
     </message>
     <message>
-      <source>of the response</source>
+      <source>(response)</source>
       <translation>응답</translation>
     </message>
   </context>
@@ -60,7 +60,7 @@
       <translation>요청</translation>
     </message>
     <message>
-      <source>{used} of {size} captured</source>
+      <source>capture buffer: {used} of {size}</source>
       <translation>{size} 중 {used} 캡처됨</translation>
     </message>
     <message>
@@ -124,7 +124,7 @@
       <translation>리밸런스 추적</translation>
     </message>
     <message>
-      <source>Shows the requests of all members during the current or most recent rebalance</source>
+      <source>Shows the requests that all members sent during the current or most recent rebalance</source>
       <translation>이 리밸런스 또는 직전 리밸런스에서 모든 멤버가 보낸 요청을 표시합니다</translation>
     </message>
     <message>
@@ -136,7 +136,7 @@
       <translation>트랜잭션 추적</translation>
     </message>
     <message>
-      <source>Shows the transaction's requests up to the commit or abort</source>
+      <source>Shows all requests in the transaction until it commits or aborts</source>
       <translation>커밋 또는 중단까지의 요청</translation>
     </message>
     <message>
@@ -198,7 +198,7 @@
       <translation>그룹</translation>
     </message>
     <message>
-      <source>Any field of a request or response</source>
+      <source>Any field in a request or response</source>
       <translation>요청 또는 응답의 필드</translation>
     </message>
     <message>
@@ -218,7 +218,7 @@
       <translation>예시</translation>
     </message>
     <message>
-      <source>Back to all</source>
+      <source>All requests</source>
       <translation>전체로 돌아가기</translation>
     </message>
     <message>

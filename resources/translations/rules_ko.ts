@@ -12,7 +12,7 @@
       <translation>컨슈머</translation>
     </message>
     <message>
-      <source>Only one client</source>
+      <source>Specific client</source>
       <translation>특정 클라이언트만</translation>
     </message>
     <message>
@@ -138,7 +138,7 @@
       <translation>연결 닫기</translation>
     </message>
     <message>
-      <source>Hold the request until released</source>
+      <source>Hold the request until you release it</source>
       <translation>해제할 때까지 보류</translation>
     </message>
     <message>
@@ -170,7 +170,7 @@
       <translation>규칙 변경</translation>
     </message>
     <message>
-      <source>Then</source>
+      <source>Action</source>
       <translation>동작</translation>
     </message>
     <message>
@@ -257,7 +257,7 @@
       <translation>{count}개 켜짐</translation>
     </message>
     <message>
-      <source>if several rules match a request, only the first one that triggers is applied</source>
+      <source>if several rules match a request, only the first to trigger takes effect</source>
       <translation>먼저 적용되는 규칙이 우선</translation>
     </message>
     <message>

@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/ui/features/schemas/catalog.py</name>
     <message>
-      <source>The subject {subject} has no versions.</source>
+      <source>Subject {subject} has no versions.</source>
       <translation>{subject} 서브젝트에 버전이 없습니다.</translation>
     </message>
   </context>
@@ -15,7 +15,7 @@
       <translation>스키마를 편집하거나 붙여 넣으세요. 최신 버전의 유형과 참조로 검사하며, 등록하지는 않습니다.</translation>
     </message>
     <message>
-      <source>Check a draft for {subject}</source>
+      <source>Check a draft schema for {subject}</source>
       <translation>{subject}의 초안 검사</translation>
     </message>
     <message>
@@ -46,7 +46,7 @@
       <translation>서브젝트</translation>
     </message>
     <message>
-      <source>Check a draft…</source>
+      <source>Check a draft schema…</source>
       <translation>초안 검사…</translation>
     </message>
     <message>
@@ -62,7 +62,7 @@
       <translation>스키마 보기</translation>
     </message>
     <message>
-      <source>Choose the registry's port…</source>
+      <source>Change registry port…</source>
       <translation>레지스트리 포트 선택…</translation>
     </message>
     <message>
@@ -124,11 +124,11 @@
       <translation>상위 호환: 이전 스키마로 새 레코드를 읽을 수 있습니다.</translation>
     </message>
     <message>
-      <source>Not backward compatible: the new schema cannot read all records written with version {version}.</source>
+      <source>Not backward compatible: the new schema cannot read some records written with version {version}.</source>
       <translation>하위 호환 안 됨: 버전 {version}의 레코드를 새 스키마로 읽지 못할 수 있습니다.</translation>
     </message>
     <message>
-      <source>Not forward compatible: version {version} cannot read all records written with the new schema.</source>
+      <source>Not forward compatible: version {version} cannot read some records written with the new schema.</source>
       <translation>상위 호환 안 됨: 새 스키마의 레코드를 버전 {version}에서 읽지 못할 수 있습니다.</translation>
     </message>
     <message>
@@ -230,7 +230,7 @@
       <translation>아직 스키마가 없습니다. schema.registry.url을 위의 URL로 설정하면 시리얼라이저가 스키마를 등록합니다.</translation>
     </message>
     <message>
-      <source>The subject {subject} has no versions.</source>
+      <source>Subject {subject} has no versions.</source>
       <translation>{subject} 서브젝트에 버전이 없습니다.</translation>
     </message>
   </context>

@@ -152,7 +152,7 @@
       <translation>최신 레코드</translation>
     </message>
     <message>
-      <source>Without the change</source>
+      <source>Before the change</source>
       <translation>변경하지 않을 때</translation>
     </message>
     <message>
@@ -167,7 +167,7 @@
       <translation>주소 범위에 대한 ACL</translation>
     </message>
     <message>
-      <source>removed controllers are unregistered</source>
+      <source>unregistration of removed controllers</source>
       <translation>제거된 컨트롤러의 등록 해제</translation>
     </message>
     <message>

@@ -19,11 +19,11 @@
       <translation>브로커 {first}이(가) 그룹의 코디네이터이고, 그룹은 오프셋 10을 커밋했습니다</translation>
     </message>
     <message>
-      <source>broker {first} is isolated from all other nodes, so it cannot replicate a commit of offset 20</source>
+      <source>broker {first} is isolated from all other nodes, so it cannot replicate the commit for offset 20</source>
       <translation>브로커 {first}이(가) 다른 모든 노드에서 격리됩니다. 오프셋 20의 커밋은 이 브로커의 로그에만 있습니다</translation>
     </message>
     <message>
-      <source>broker {second} becomes the coordinator and stores commits of offsets 11 to 13, so its log is now longer than the log on broker {first}</source>
+      <source>broker {second} becomes the coordinator and commits offsets 11 to 13, so its log is now longer than the log on broker {first}</source>
       <translation>브로커 {second}이(가) 코디네이터가 되고 그룹은 11, 12, 13을 커밋합니다. 이제 이 로그가 브로커 {first}의 로그보다 깁니다</translation>
     </message>
     <message>
@@ -39,7 +39,7 @@
       <translation>오프셋 커밋 중에 그룹 코디네이터가 격리되고, 그 레코드가 나중에 잘려 나감</translation>
     </message>
     <message>
-      <source>The truncated commit is never acknowledged, even after the log grows past its offset. No acknowledged commit is lost when the coordinator changes.</source>
+      <source>The offset commit that was truncated is never acknowledged, even after new records take its place in the log. No acknowledged commit is lost when the coordinator changes.</source>
       <translation>로그가 다시 그 오프셋을 넘어 자라도 그 커밋은 확인 응답되지 않습니다. 이후의 코디네이터는 확인 응답된 오프셋을 모두 알고 있습니다.</translation>
     </message>
   </context>
@@ -76,7 +76,7 @@
       <translation>손상됨</translation>
     </message>
     <message>
-      <source>the broker recovers its leader epochs and producer state, so it still detects duplicate and out-of-order batches and appends the next batch at offset 4</source>
+      <source>the broker recovers its leader epochs and producer state: it still detects duplicate and out-of-order batches, and it appends the next batch at offset 4</source>
       <translation>브로커는 에포크의 끝과 프로듀서 상태를 알고 있습니다. 시퀀스 3은 중복이고, 6은 빈틈을 남기며, 4는 오프셋 4에 받아들여집니다</translation>
     </message>
     <message>
@@ -92,7 +92,7 @@
       <translation>KAFKA_STORAGE_ERROR (56)가 반환되고 리더가 옮겨집니다. 브로커는 다른 디렉터리로 계속 동작하고, 남은 디렉터리가 없으면 중지됩니다.</translation>
     </message>
     <message>
-      <source>The last batch of a log is incomplete or corrupt after a crash</source>
+      <source>The last batch in a log is incomplete or corrupt after a crash</source>
       <translation>비정상 종료 후 로그의 마지막 배치가 불완전하거나 손상됨</translation>
     </message>
     <message>
@@ -107,7 +107,7 @@
       <translation>브로커 1이 중지됩니다. 브로커 2와 3은 계속 동작합니다</translation>
     </message>
     <message>
-      <source>broker 2 stops and becomes an eligible leader replica (ELR), and broker 3 accepts a record with acks=1 while the ISR is below min.insync.replicas</source>
+      <source>broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now below min.insync.replicas, but broker 3 still accepts a record with acks=1</source>
       <translation>브로커 2가 중지되어 ELR에 들어갑니다. min.insync.replicas 미만으로 혼자 남은 브로커 3이 acks=1로 레코드 1개를 받습니다</translation>
     </message>
     <message>
@@ -139,7 +139,7 @@
       <translation>브로커 1이 강제 종료됩니다. {safe}에는 리더가 없고, {unsafe}에서는 언클린 선출로 브로커 {new}이(가) 리더가 됩니다</translation>
     </message>
     <message>
-      <source>{unsafe} loses {count} acknowledged records, which is expected with its configs</source>
+      <source>{unsafe} loses {count} acknowledged records, which is expected with this configuration</source>
       <translation>{unsafe}에서 확인 응답된 레코드 {count}개가 유실되었습니다. 설정이 허용한 결과입니다</translation>
     </message>
     <message>
@@ -147,7 +147,7 @@
       <translation>브로커 1과 2가 서로 차단됩니다. 브로커 1만 동기화된 상태이고, 멱등 프로듀서의 레코드 3개를 더 가지고 있습니다</translation>
     </message>
     <message>
-      <source>broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE (1) or detects the truncation to offset 3</source>
+      <source>broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE (1) or detects that the log was truncated to offset 3</source>
       <translation>브로커 1이 강제 종료되고 브로커 2가 언클린 선출로 리더가 됩니다. 오프셋 6의 컨슈머는 OFFSET_OUT_OF_RANGE (1) 또는 자기 에포크의 끝인 3을 받습니다</translation>
     </message>
     <message>
@@ -220,7 +220,7 @@
       <translation>리더가 세션보다 오래 일시 정지되었다가 재개됨</translation>
     </message>
     <message>
-      <source>The old leader acknowledges nothing, reports that it is no longer the leader, and becomes a follower. No offset is used twice.</source>
+      <source>The old leader does not acknowledge any writes. It reports that it is no longer the leader and becomes a follower. No offset is used twice.</source>
       <translation>이전 리더는 아무것도 확인 응답하지 않고, 더 이상 리더가 아니라고 응답하며, 팔로워가 됩니다. 한 오프셋에 레코드가 둘인 경우는 없습니다.</translation>
     </message>
   </context>
@@ -247,7 +247,7 @@
       <translation>첫 번째 멤버가 돌아옵니다. 커밋과 하트비트가 UNKNOWN_MEMBER_ID를 받으므로 다시 참여해야 합니다</translation>
     </message>
     <message>
-      <source>a member that uses the classic protocol joins the consumer group and is assigned a partition after the second member has revoked it</source>
+      <source>a member joins the consumer group using the classic protocol and is assigned a partition once the second member releases it</source>
       <translation>classic 프로토콜의 멤버가 consumer 그룹에 참여하고, 두 번째 멤버가 내놓은 파티션을 받습니다</translation>
     </message>
     <message>
@@ -263,7 +263,7 @@
       <translation>consumer 프로토콜의 멤버가 참여합니다. 그룹은 다시 consumer 그룹이 되고, 멤버마다 파티션을 하나씩 가집니다</translation>
     </message>
     <message>
-      <source>A consumer returns after its session has expired, and the group changes its protocol twice</source>
+      <source>A consumer reconnects after its session expires, and the group switches protocols twice</source>
       <translation>컨슈머 그룹의 멤버가 세션이 끝난 뒤 돌아오고, 그룹의 프로토콜이 두 번 바뀜</translation>
     </message>
     <message>
@@ -282,7 +282,7 @@
       <translation>컨트롤러 {new}이(가) 활성이 되어 {topic} 토픽을 생성합니다</translation>
     </message>
     <message>
-      <source>controller {old} reconnects, and topic {topic} does not exist (result of the request to create it: {answer})</source>
+      <source>controller {old} reconnects, and topic {topic} was never created (CreateTopics result: {answer})</source>
       <translation>컨트롤러 {old}이(가) 돌아옵니다. {topic} 토픽은 존재하지 않습니다. 그 요청이 받은 응답: {answer}</translation>
     </message>
     <message>
@@ -310,7 +310,7 @@
       <translation>컨트롤러 {active}도 강제 종료됩니다. {new}이(가) 활성이 되고, 토픽 {count}개를 모두 가지고 있습니다</translation>
     </message>
     <message>
-      <source>A quorum minority is isolated, all controllers restart, and one controller falls far behind</source>
+      <source>A minority of the controllers is isolated, all controllers restart, and one controller falls far behind</source>
       <translation>쿼럼의 소수파, 모든 컨트롤러의 재시작, 너무 오래 다운되었던 컨트롤러</translation>
     </message>
     <message>
@@ -329,7 +329,7 @@
       <translation>브로커 1에서 브로커 2로 가는 데이터가 600 ms 걸리므로, 브로커 2는 프로듀서보다 훨씬 늦게 하이 워터마크를 알게 됩니다</translation>
     </message>
     <message>
-      <source>the record at offset 3 is acknowledged, and broker 2 is killed while its log end offset is 4 but its high watermark is still 3</source>
+      <source>offset 3 is acknowledged, and broker 2 is killed with a log end offset of 4 and a stale high watermark of 3</source>
       <translation>레코드 3이 확인 응답됩니다. 브로커 2가 로그 끝 오프셋 4, 하이 워터마크 3인 상태에서 강제 종료됩니다</translation>
     </message>
     <message>
@@ -377,7 +377,7 @@
       <translation>에포크 {told}은(는) Fetch, ListOffsets, OffsetForLeaderEpoch에서 {error} ({code}) 응답을 받습니다</translation>
     </message>
     <message>
-      <source>a consumer that has read up to offset 5 in leader epoch {before} is told that this epoch ended at offset 3</source>
+      <source>a consumer that has read up to offset 5 in leader epoch {before} learns that the epoch ended at offset 3</source>
       <translation>에포크 {before}에서 오프셋 5까지 읽은 컨슈머는 이 에포크가 3에서 끝났다는 것을 알게 됩니다</translation>
     </message>
     <message>
@@ -389,7 +389,7 @@
       <translation>브로커 1이 한 번 더 중지됩니다. 브로커 {leader}이(가) 에포크 {last}의 리더가 됩니다</translation>
     </message>
     <message>
-      <source>a lookup of a leader epoch without records returns epoch {first} and end offset 2, even after broker {leader} appends new records</source>
+      <source>looking up an empty leader epoch returns epoch {first} and end offset 2, even after broker {leader} appends new records</source>
       <translation>그 사이의 에포크를 물으면, 브로커 {leader}이(가) 쓰기 전에도 후에도 에포크 {first}이(가) 2에서 끝났다고 응답합니다</translation>
     </message>
     <message>
@@ -401,7 +401,7 @@
       <translation>브로커 1이 일시 정지되지만 아직 ISR에 있습니다. 브로커 2는 브로커 1에 없는 레코드 2개를 받습니다</translation>
     </message>
     <message>
-      <source>broker 1 sends a fetch (offset 7, epoch {before}) that does not match the leader's log, so the leader tells it to truncate to offset 2 and keeps the high watermark at 5</source>
+      <source>broker 1's fetch (offset 7, epoch {before}) shows that its log has diverged, so the leader tells it to truncate to offset 2; the high watermark stays at 5</source>
       <translation>브로커 1의 이름으로 에포크 {before}의 오프셋 7을 페치하면 2까지 잘라내라는 응답을 받습니다. 하이 워터마크는 5에 머뭅니다</translation>
     </message>
     <message>
@@ -465,11 +465,11 @@
       <translation>지난 리더 에포크와 미래의 리더 에포크를 담은 요청</translation>
     </message>
     <message>
-      <source>Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers learn their leader epoch's end offset.</source>
+      <source>Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers can look up the offset where their leader epoch ended.</source>
       <translation>어디서나 FENCED_LEADER_EPOCH (74)와 UNKNOWN_LEADER_EPOCH (75)가 반환되고, 컨슈머는 자기 에포크가 끝난 위치를 알게 됩니다.</translation>
     </message>
     <message>
-      <source>Several elections without any writes</source>
+      <source>Multiple elections with no writes in between</source>
       <translation>쓰기 없이 이어지는 여러 번의 선출</translation>
     </message>
     <message>
@@ -481,7 +481,7 @@
       <translation>로그가 리더와 어긋난 뒤에 팔로워가 페치함</translation>
     </message>
     <message>
-      <source>The follower is told where to truncate. The leader changes neither the follower's state nor the high watermark.</source>
+      <source>The leader tells the follower where to truncate, without updating the follower's state or the high watermark.</source>
       <translation>팔로워는 잘라낼 위치를 응답받고, 리더에서는 그 팔로워의 상태도 하이 워터마크도 바뀌지 않습니다.</translation>
     </message>
     <message>
@@ -489,7 +489,7 @@
       <translation>acks=all 쓰기 하나가 대기 중일 때 팔로워가 페치를 멈춤</translation>
     </message>
     <message>
-      <source>When the controller has accepted the smaller ISR, the high watermark advances and the producer gets its response.</source>
+      <source>Once the controller accepts the smaller ISR, the high watermark advances and the producer receives a response.</source>
       <translation>컨트롤러가 줄어든 ISR을 받아들이면 하이 워터마크가 전진하고 프로듀서가 응답을 받습니다.</translation>
     </message>
     <message>

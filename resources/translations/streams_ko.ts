@@ -57,7 +57,7 @@
       <translation>스탠바이: {tasks}</translation>
     </message>
     <message>
-      <source>No instance</source>
+      <source>Unassigned</source>
       <translation>인스턴스 없음</translation>
     </message>
     <message>
@@ -122,7 +122,7 @@
       <translation>토폴로지의 프로세서가 {count}개를 넘어 그리지 않습니다.</translation>
     </message>
     <message>
-      <source>The application has not reported its processors to the coordinator. Only Kafka 4.4 and later clients report them.</source>
+      <source>The application has not reported its processors to the coordinator. This requires a Kafka 4.4 or later client.</source>
       <translation>코디네이터에 프로세서 정보가 없습니다. Kafka 4.4 이상의 클라이언트가 이를 전송합니다.</translation>
     </message>
     <message numerus="yes">
@@ -162,7 +162,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>restoring in {n} tasks · {share}</source>
+      <source>{n} tasks restoring · {share}</source>
       <translation>
         <numerusform>태스크 {n}개에서 복원 중 · {share}</numerusform>
       </translation>

@@ -4,7 +4,7 @@
   <context>
     <name>kafkalab/ui/features/topics/cleaning.py</name>
     <message>
-      <source>No broker with a replica is running.</source>
+      <source>None of the brokers that host a replica is running.</source>
       <translation>복제본이 있는 브로커 중 실행 중인 것이 없습니다.</translation>
     </message>
     <message>
@@ -51,7 +51,7 @@
       <translation>활성 세그먼트는 정리되지 않습니다. {size}에 이르면 교체됩니다(segment.bytes).</translation>
     </message>
     <message>
-      <source>The active segment is never cleaned. It will roll when it reaches {size}, or on the first write at least {span} from now.</source>
+      <source>The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after another {span}.</source>
       <translation>활성 세그먼트는 정리되지 않습니다. {span} 뒤 첫 레코드가 도착하거나 {size}에 이르면 교체됩니다.</translation>
     </message>
     <message>
@@ -126,7 +126,7 @@
       <translation>랙</translation>
     </message>
     <message>
-      <source>Size bytes</source>
+      <source>Size (bytes)</source>
       <translation>크기(바이트)</translation>
     </message>
     <message>
@@ -182,7 +182,7 @@
       <translation>토픽 설정</translation>
     </message>
     <message>
-      <source>View and edit the topic's configs, and see which segments retention deletes next.</source>
+      <source>View and edit the topic's configs, and see which segments the retention policy will delete next.</source>
       <translation>설정을 보고 변경하며, 보존 정책으로 다음에 삭제될 세그먼트를 표시합니다.</translation>
     </message>
     <message>
@@ -358,7 +358,7 @@
       <translation>재할당 취소</translation>
     </message>
     <message>
-      <source>Restores the original replicas and removes any replicas that were being added.</source>
+      <source>Restores the original replica assignment and removes any replicas that were being added.</source>
       <translation>추가 중이던 복제본은 제거하고 제거 중이던 복제본은 유지합니다.</translation>
     </message>
     <message>
@@ -404,7 +404,7 @@
       <translation>브로커</translation>
     </message>
     <message>
-      <source>To copy</source>
+      <source>Data to copy</source>
       <translation>복사할 양</translation>
     </message>
     <message>
@@ -442,7 +442,7 @@
       </translation>
     </message>
     <message>
-      <source>Producers are writing {rate}, so the reassignment will never finish with this throttle.</source>
+      <source>Producers are writing at {rate}, so the reassignment will never finish with this throttle.</source>
       <translation>프로듀서의 쓰기 속도가 {rate}이므로 이 제한으로는 재할당이 끝나지 않습니다.</translation>
     </message>
     <message>
@@ -552,7 +552,7 @@
   <context>
     <name>kafkalab/ui/features/topics/partition_dialogs.py</name>
     <message>
-      <source>Existing records are not moved, so ordering is lost for keys that map to a different partition. Partitions cannot be removed.</source>
+      <source>Existing records are not moved, so ordering is not preserved for keys that now map to a different partition. You cannot remove partitions later.</source>
       <translation>기존 레코드는 옮겨지지 않으므로 파티션이 바뀌는 키는 순서가 보장되지 않습니다. 파티션은 제거할 수 없습니다.</translation>
     </message>
     <message>
@@ -656,7 +656,7 @@
       <translation>제거 예정</translation>
     </message>
     <message>
-      <source>{broker}, not leading</source>
+      <source>{broker} (not the leader)</source>
       <translation>{broker}, 현재 리더 아님</translation>
     </message>
     <message>
@@ -791,7 +791,7 @@
       <translation>컴팩션됨</translation>
     </message>
     <message>
-      <source>partly compacted</source>
+      <source>partially compacted</source>
       <translation>일부 컴팩션됨</translation>
     </message>
     <message>
@@ -827,7 +827,7 @@
       <translation>삭제 시점</translation>
     </message>
     <message>
-      <source>When the segment will be deleted and by which config, or the reason why it is retained</source>
+      <source>When the segment will be deleted and which config applies, or why the segment is retained</source>
       <translation>세그먼트가 언제 어떤 설정으로 삭제되는지, 또는 보존되는 이유</translation>
     </message>
     <message>
@@ -835,7 +835,7 @@
       <translation>오프셋</translation>
     </message>
     <message>
-      <source>The number of offsets in the segment. Compacted segments have fewer records</source>
+      <source>The number of offsets in the segment. A compacted segment can have fewer records than offsets</source>
       <translation>세그먼트가 포함하는 오프셋 수. 컴팩션 후에는 레코드가 더 적음</translation>
     </message>
     <message>
@@ -907,7 +907,7 @@
       <translation>{collision} 토픽과 충돌합니다. Kafka의 메트릭은 “.”과 “_”을 구분하지 않으므로 이 이름은 거부됩니다.</translation>
     </message>
     <message>
-      <source>Line {number} is not key=value: {line}</source>
+      <source>Line {number} is not in key=value format: {line}</source>
       <translation>{number}번째 줄이 key=value 형식이 아닙니다: {line}</translation>
     </message>
     <message>
@@ -983,7 +983,7 @@
       </translation>
     </message>
     <message>
-      <source>committed offsets of the groups that read it: {groups}</source>
+      <source>the topic's committed offsets for these groups: {groups}</source>
       <translation>이 토픽을 읽는 그룹의 커밋된 오프셋: {groups}</translation>
     </message>
     <message>

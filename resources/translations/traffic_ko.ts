@@ -12,7 +12,7 @@
       <translation>속도</translation>
     </message>
     <message>
-      <source>Runs real clients over TCP on a demo topic: one producer of keyed records and two consumer groups.</source>
+      <source>Runs a producer and two consumer groups on a demo topic. They are real clients that send and receive keyed records over TCP.</source>
       <translation>데모 토픽에서 실제 클라이언트를 TCP로 실행합니다. 키가 있는 레코드를 쓰는 프로듀서 하나와 컨슈머 그룹 두 개입니다.</translation>
     </message>
     <message>
@@ -27,7 +27,7 @@
       <translation>데모 트래픽 시작</translation>
     </message>
     <message>
-      <source>Runs one producer of keyed records and two consumer groups on a demo topic.</source>
+      <source>Writes keyed records to a demo topic with one producer and reads them with two consumer groups.</source>
       <translation>데모 토픽에서 키가 있는 레코드를 쓰는 프로듀서 하나와 컨슈머 그룹 두 개를 실행합니다.</translation>
     </message>
     <message>
@@ -39,7 +39,7 @@
       <translation>데모 트래픽…</translation>
     </message>
     <message>
-      <source>Sets the rate and acks of the producer</source>
+      <source>Sets the producer's send rate and acks setting</source>
       <translation>프로듀서의 속도와 acks를 설정합니다</translation>
     </message>
     <message>

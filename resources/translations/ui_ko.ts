@@ -98,7 +98,7 @@
   <context>
     <name>kafkalab/ui/bridge/saved_items.py</name>
     <message>
-      <source>line {line} is invalid; fix or move the file</source>
+      <source>line {line} is invalid; fix the file or move it elsewhere</source>
       <translation>{line}번째 줄이 손상되었습니다. 고치거나 다른 곳으로 옮기세요</translation>
     </message>
     <message>
@@ -442,11 +442,11 @@
       <translation>ISR 참여</translation>
     </message>
     <message>
-      <source>the broker is isolated and has not detected that it lost leadership, so it still serves clients that have stale metadata</source>
+      <source>the broker is isolated and has not detected that it lost leadership, so clients with stale metadata can still use it as the leader</source>
       <translation>격리되어 리더 자격을 잃은 것을 모릅니다. 이전 메타데이터를 가진 클라이언트는 여전히 여기에서 읽고 씁니다</translation>
     </message>
     <message>
-      <source>stale leader of</source>
+      <source>stale leader for</source>
       <translation>리더로 동작 중</translation>
     </message>
     <message numerus="yes">
@@ -474,7 +474,7 @@
       <translation>트래픽</translation>
     </message>
     <message>
-      <source>Node traffic is not available for attached clusters.</source>
+      <source>Node traffic metrics are not available for attached clusters.</source>
       <translation>외부 클러스터에서는 노드 트래픽을 볼 수 없습니다.</translation>
     </message>
     <message>
@@ -773,7 +773,7 @@
       <translation>시작 중</translation>
     </message>
     <message>
-      <source>offline at {offset}</source>
+      <source>offline at offset {offset}</source>
       <translation>{offset}에서 오프라인</translation>
     </message>
     <message>
@@ -1215,7 +1215,7 @@
       <translation>단방향</translation>
     </message>
     <message>
-      <source>differs by direction</source>
+      <source>asymmetric</source>
       <translation>방향마다 다름</translation>
     </message>
     <message>
@@ -1262,7 +1262,7 @@
       </translation>
     </message>
     <message>
-      <source>{metric}: change since the previous report from the client</source>
+      <source>{metric}: change since the client's previous report</source>
       <translation>{metric}: 이전 보고 이후의 변화량</translation>
     </message>
   </context>
@@ -1330,7 +1330,7 @@
       <translation>시계</translation>
     </message>
     <message numerus="yes">
-      <source>{n} cuts</source>
+      <source>{n} links cut</source>
       <translation>
         <numerusform>차단 {n}개</numerusform>
       </translation>
@@ -1342,11 +1342,11 @@
       </translation>
     </message>
     <message>
-      <source>in sync {brokers}</source>
+      <source>in sync: {brokers}</source>
       <translation>동기화됨 {brokers}</translation>
     </message>
     <message>
-      <source>eligible to lead {brokers}</source>
+      <source>eligible leaders: {brokers}</source>
       <translation>리더 후보 {brokers}</translation>
     </message>
     <message>
@@ -1501,7 +1501,7 @@
       <translation>{note} 다음 명령으로 시작하세요:</translation>
     </message>
     <message>
-      <source>{note} Add a listener for these clients to listeners and advertised.listeners.</source>
+      <source>{note} To allow these clients, add an entry to the listeners and advertised.listeners configs.</source>
       <translation>{note} listeners와 advertised.listeners에 리스너를 추가하세요.</translation>
     </message>
   </context>
@@ -1523,7 +1523,7 @@
   <context>
     <name>kafkalab/ui/model/core/attachment.py</name>
     <message>
-      <source>This cluster is attached read-only. To allow changes, edit it on the Clusters page.</source>
+      <source>This cluster is attached in read-only mode. To allow changes, edit its settings on the Clusters page.</source>
       <translation>이 클러스터는 읽기 전용으로 연결되어 있습니다. 변경을 허용하려면 클러스터 목록에서 편집하세요.</translation>
     </message>
   </context>
@@ -2083,7 +2083,7 @@
       <translation>시작 중 · 레플리카 동기화 중</translation>
     </message>
     <message numerus="yes">
-      <source>Degraded · {n} partitions awaiting their leaders</source>
+      <source>Degraded · {n} partitions waiting for their leaders</source>
       <translation>
         <numerusform>저하됨 · 파티션 {n}개가 리더를 기다림</numerusform>
       </translation>
@@ -2278,7 +2278,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>Clients cannot reach the leader of {n} partitions, so their reads and writes time out.</source>
+      <source>Clients cannot reach the leaders for {n} partitions, so reads and writes on those partitions time out.</source>
       <translation>
         <numerusform>클라이언트가 파티션 {n}개의 리더에 연결할 수 없어 읽기와 쓰기가 시간 초과됩니다.</numerusform>
       </translation>
@@ -2334,7 +2334,7 @@
       <translation>{span} 만에 새 리더가 선출되고 {last} 만에 쓰기가 재개되었습니다.</translation>
     </message>
     <message>
-      <source>New leaders were elected after {span}. {first_client} resumed writing to its first partition after {first}, and to all partitions after {last}.</source>
+      <source>New leaders were elected after {span}. {first_client} resumed writing to one partition after {first}, and to all partitions after {last}.</source>
       <translation>{span} 만에 새 리더가 선출되었습니다. {first_client}의 쓰기는 {first}, 마지막 파티션에서는 {last} 만에 재개되었습니다.</translation>
     </message>
     <message>
@@ -2350,7 +2350,7 @@
       <translation>이름 없음</translation>
     </message>
     <message numerus="yes">
-      <source>{nodes} have not detected that their partitions have new leaders and still serve clients with stale metadata. Writes to them without acks=all will be lost.</source>
+      <source>{nodes} have not detected that they lost leadership, and clients with stale metadata are still using them. Records written to them without acks=all will be lost.</source>
       <translation>
         <numerusform>파티션의 리더가 바뀌었습니다. {nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답하며, acks=all이 아닌 쓰기는 유실됩니다.</numerusform>
       </translation>
@@ -2362,7 +2362,7 @@
       </translation>
     </message>
     <message numerus="yes">
-      <source>{nodes} have not detected the loss of leadership and still serve clients with stale metadata.</source>
+      <source>{nodes} have not detected that they lost leadership, and clients with stale metadata are still using them.</source>
       <translation>
         <numerusform>{nodes}은(는) 이를 모른 채 이전 메타데이터를 가진 클라이언트에 응답합니다.</numerusform>
       </translation>
@@ -2486,7 +2486,7 @@
   <context>
     <name>kafkalab/ui/model/diagnoses/outlook.py</name>
     <message numerus="yes">
-      <source>Brokers {ids} still act as the leader. Clients with stale metadata write to them, and those records will be truncated.</source>
+      <source>Brokers {ids} each still act as the leader. Any records that clients with stale metadata write to them will be truncated.</source>
       <translation>
         <numerusform>브로커 {ids}이(가) 아직 리더처럼 동작합니다. 이전 메타데이터를 가진 클라이언트가 여기에 쓴 레코드는 잘려 나갑니다.</numerusform>
       </translation>
@@ -2510,7 +2510,7 @@
       <translation>아직 리더인 브로커 {id}과(와) 클라이언트 사이가 차단되었습니다. 링크가 복구될 때까지 시간 초과와 재시도가 반복됩니다.</translation>
     </message>
     <message>
-      <source>yes, unacknowledged</source>
+      <source>yes, without acknowledgment</source>
       <translation>가능, 확인 없음</translation>
     </message>
     <message>
@@ -2519,7 +2519,7 @@
       <translation>가능</translation>
     </message>
     <message>
-      <source>yes, but reads stop at {frozen}</source>
+      <source>yes, but reads stop at offset {frozen}</source>
       <translation>가능, {frozen} 이후 읽기 불가</translation>
     </message>
     <message>
@@ -2611,11 +2611,11 @@
       <translation>ISR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
-      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, which is in the ELR and has every committed record, is back online.</source>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker} is back online. That broker is in the ELR and has every committed record.</source>
       <translation>커밋된 레코드를 모두 가진 ELR의 {broker}이(가) 복귀할 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
-      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or an unclean election is run.</source>
+      <source>Clients get LEADER_NOT_AVAILABLE (5) and retry until the last leader ({broker}) is back online or an unclean election is run.</source>
       <translation>마지막 리더인 {broker}이(가) 복귀하거나 언클린 선출이 있을 때까지 클라이언트는 LEADER_NOT_AVAILABLE (5)을 받고 재시도합니다.</translation>
     </message>
     <message>
@@ -2675,7 +2675,7 @@
       <translation>보존</translation>
     </message>
     <message>
-      <source>at the next check</source>
+      <source>at the next retention check</source>
       <translation>다음 검사 때</translation>
     </message>
     <message>
@@ -2711,11 +2711,11 @@
       <translation>하이 워터마크 이후의 레코드는 삭제되지 않습니다. ISR의 복제본에 아직 없을 수 있기 때문입니다.</translation>
     </message>
     <message>
-      <source>after {size} more</source>
+      <source>after another {size}</source>
       <translation>{size} 더 쓴 후</translation>
     </message>
     <message>
-      <source>retention.bytes={limit}: the segment is deleted when the newer segments total {size}.</source>
+      <source>retention.bytes={limit}: the segment is deleted once the total size of newer segments reaches {size}.</source>
       <translation>retention.bytes={limit}: 이후 세그먼트가 {size}에 이르면 삭제됩니다.</translation>
     </message>
     <message>
@@ -2812,7 +2812,7 @@
       <translation>중복</translation>
     </message>
     <message>
-      <source>Written again by a retry after a lost response or an error.</source>
+      <source>Written again when the producer retried after a lost response or an error.</source>
       <translation>응답 유실이나 오류 뒤에 다시 추가되었습니다.</translation>
     </message>
     <message>
@@ -2828,7 +2828,7 @@
       <translation>불확실</translation>
     </message>
     <message>
-      <source>Appended, but the producer received no acknowledgment.</source>
+      <source>Written to the log, but the producer received no acknowledgment.</source>
       <translation>로그에 추가되었지만 프로듀서가 확인 응답을 받지 못했습니다.</translation>
     </message>
     <message>
@@ -2845,7 +2845,7 @@
       <translation>건너뜀</translation>
     </message>
     <message>
-      <source>Never delivered to a group because the records were deleted first or the group skipped them.</source>
+      <source>These records were deleted before a group could read them, or the group skipped them.</source>
       <translation>그룹에 전달된 적이 없습니다. 먼저 삭제되었거나 건너뛰었습니다.</translation>
     </message>
     <message>
@@ -2854,7 +2854,7 @@
       <translation>거부됨</translation>
     </message>
     <message>
-      <source>A broker returned an error, and the records have not been written by a retry.</source>
+      <source>A broker returned an error for these records, and they have not been successfully retried.</source>
       <translation>브로커가 오류를 반환했고, 재시도로도 기록되지 않은 레코드입니다.</translation>
     </message>
     <message>
@@ -2866,15 +2866,15 @@
       <translation>거부되었거나 전달 횟수 한도에 도달해 보관 처리되었습니다. 다시 전달되지 않습니다.</translation>
     </message>
     <message>
-      <source>A partition's count resets when its leader changes or the group's last member leaves.</source>
+      <source>The count for a partition is reset when its leader changes or when the last member leaves the group.</source>
       <translation>리더가 바뀌거나 그룹의 마지막 멤버가 나가면 파티션의 집계가 초기화됩니다.</translation>
     </message>
     <message>
-      <source>With acks=0 nothing is acknowledged, so those records never count as lost.</source>
+      <source>Records sent with acks=0 are never acknowledged, so they are not counted as lost.</source>
       <translation>acks=0이면 확인 응답이 없으므로 그 레코드는 유실로 집계되지 않습니다.</translation>
     </message>
     <message>
-      <source>A leader's process exited before it had reported all activity, so some events may be missing.</source>
+      <source>A leader exited before it had reported all of its activity, so some events may be missing.</source>
       <translation>리더의 프로세스가 모두 보고하기 전에 종료되었습니다.</translation>
     </message>
     <message>
@@ -2890,7 +2890,7 @@
       <translation>여러 그룹의 컨슈머가 같은 클라이언트 ID를 쓰며, 페치에는 그룹 이름이 없습니다.</translation>
     </message>
     <message>
-      <source>Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated those records.</source>
+      <source>Broker {old} accepted the records with acks=1, but broker {new} had not replicated them when it was elected leader.</source>
       <translation>브로커 {old}이(가) acks=1로 받았고, 브로커 {new}이(가) 이를 복제하기 전에 선출되었습니다.</translation>
     </message>
     <message>
@@ -2902,23 +2902,23 @@
       <translation>브로커 {old}이(가) 확인 응답했지만, 다시 시작했을 때 디스크에 없었습니다.</translation>
     </message>
     <message>
-      <source>The producer {client} received {error}.</source>
+      <source>Producer {client} received {error}.</source>
       <translation>{client} 프로듀서가 {error} 응답을 받았습니다.</translation>
     </message>
     <message>
-      <source>The producer {client} received no response.</source>
+      <source>Producer {client} received no response.</source>
       <translation>{client} 프로듀서에 응답이 도달하지 않았습니다.</translation>
     </message>
     <message>
-      <source>The producer {client} uses acks=0, so it receives no response.</source>
+      <source>Producer {client} uses acks=0, so it receives no response.</source>
       <translation>acks=0이므로 {client} 프로듀서는 응답을 받지 않습니다.</translation>
     </message>
     <message>
-      <source>The consumer {client} started from the committed offset.</source>
+      <source>Consumer {client} started from the committed offset.</source>
       <translation>{client} 컨슈머가 커밋된 오프셋에서 시작했습니다.</translation>
     </message>
     <message>
-      <source>The consumer {client} in group {group} changed its position.</source>
+      <source>Consumer {client} in group {group} changed its position.</source>
       <translation>{group} 그룹의 {client} 컨슈머가 위치를 바꿨습니다.</translation>
     </message>
     <message>
@@ -2926,7 +2926,7 @@
       <translation>공유 그룹 {group}에서 수락되지 않았습니다. 반납되었거나 잠금 또는 세션이 끝났습니다.</translation>
     </message>
     <message>
-      <source>An offset past these records was committed for group {group}.</source>
+      <source>The committed offset for group {group} was moved past these records.</source>
       <translation>{group} 그룹에 그 뒤의 오프셋이 커밋되었습니다.</translation>
     </message>
     <message>
@@ -2966,7 +2966,7 @@
       </translation>
     </message>
     <message>
-      <source>Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, the next leader.</source>
+      <source>Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, which then became the leader.</source>
       <translation>브로커 {old}이(가) 다음 리더인 브로커 {new}과(와) 격리된 동안 acks=1로 받았습니다.</translation>
     </message>
   </context>
@@ -2993,7 +2993,7 @@
       <translation>늦은 확인 응답 {count}개</translation>
     </message>
     <message>
-      <source>{count} at the delivery limit</source>
+      <source>{count} reached the delivery limit</source>
       <translation>전달 한도 도달 {count}개</translation>
     </message>
     <message>
@@ -3009,7 +3009,7 @@
       <translation>{count}번째 전달 후 보관됨</translation>
     </message>
     <message>
-      <source>delivery {count} of {limit}</source>
+      <source>delivery attempt {count} of {limit}</source>
       <translation>{limit}번 중 {count}번째 전달</translation>
     </message>
     <message>
@@ -3113,11 +3113,11 @@
       <translation>{first}~{last}</translation>
     </message>
     <message>
-      <source>active segment from {offset} · {size}</source>
+      <source>active segment at offset {offset} · {size}</source>
       <translation>{offset}부터 활성 세그먼트 · {size}</translation>
     </message>
     <message>
-      <source>segment from {offset} · {size}</source>
+      <source>segment at offset {offset} · {size}</source>
       <translation>{offset}부터 세그먼트 · {size}</translation>
     </message>
     <message>
@@ -3265,7 +3265,7 @@
       <translation>응답 없음: {ids}</translation>
     </message>
     <message>
-      <source>eligible to lead {brokers}</source>
+      <source>eligible leaders: {brokers}</source>
       <translation>리더 후보 {brokers}</translation>
     </message>
     <message>
@@ -3293,14 +3293,14 @@
       <translation>리더 없음</translation>
     </message>
     <message>
-      <source>in sync {brokers}</source>
+      <source>in sync: {brokers}</source>
       <translation>동기화됨 {brokers}</translation>
     </message>
   </context>
   <context>
     <name>kafkalab/ui/model/state/client_access.py</name>
     <message numerus="yes">
-      <source>{n} times for {total} in total (latest quota: {quota})</source>
+      <source>{n} times, for a total of {total} (latest quota: {quota})</source>
       <translation>
         <numerusform>{n}회, 총 {total}, 마지막 원인 {quota}</numerusform>
       </translation>
@@ -3385,11 +3385,11 @@
       <translation>프로듀서 ID {id}</translation>
     </message>
     <message>
-      <source>consumes in group {groups} or without a group</source>
+      <source>consumes as a member of group {groups}, or without a group</source>
       <translation>{groups} 그룹으로 또는 그룹 없이 읽음</translation>
     </message>
     <message>
-      <source>consumes in group {groups}</source>
+      <source>consumes as a member of group {groups}</source>
       <translation>{groups} 그룹으로 읽음</translation>
     </message>
     <message>
@@ -3453,7 +3453,7 @@
       <translation>{source} – {target} 복구됨</translation>
     </message>
     <message>
-      <source>{node} is connected to {others} again</source>
+      <source>{node} reconnected to {others}</source>
       <translation>{node}이(가) {others}과(와) 다시 연결됨</translation>
     </message>
     <message>
@@ -3530,7 +3530,7 @@
       <translation>{size} 절약</translation>
     </message>
     <message>
-      <source>{node} deleted old segments of {names}</source>
+      <source>{node} deleted old segments from {names}</source>
       <translation>{node}이(가) {names}의 오래된 세그먼트를 삭제함</translation>
     </message>
   </context>
@@ -3558,7 +3558,7 @@
   <context>
     <name>kafkalab/ui/model/timeline/partitions.py</name>
     <message>
-      <source>topics {names} were requested by clients but cannot be created</source>
+      <source>cannot create topics requested by clients: {names}</source>
       <translation>클라이언트가 요청한 {names} 토픽을 생성할 수 없음</translation>
     </message>
     <message>
@@ -3612,7 +3612,7 @@
       <translation>선출 {span} 후</translation>
     </message>
     <message numerus="yes">
-      <source>{client}: first writes to {n} partitions acknowledged</source>
+      <source>{client}: first writes acknowledged on {n} partitions</source>
       <translation>
         <numerusform>{client}: 파티션 {n}개의 첫 쓰기 확인됨</numerusform>
       </translation>
@@ -3693,7 +3693,7 @@
       <translation>KafkaLab 정보</translation>
     </message>
     <message>
-      <source>This copy was installed without the manual.</source>
+      <source>The manual is not included in this installation.</source>
       <translation>설명서 없이 설치되었습니다.</translation>
     </message>
     <message>
@@ -3838,7 +3838,7 @@
       <translation>동작을 선택하고 입력란에서 새 단축키를 누른 다음 할당을 선택하세요.</translation>
     </message>
     <message>
-      <source>✕ These keys are needed for typing. Add Ctrl or Alt, or use a function key.</source>
+      <source>✕ This shortcut would interfere with typing. Add Ctrl or Alt, or use a function key.</source>
       <translation>✕ 입력에 필요한 키입니다. Ctrl 또는 Alt를 함께 누르거나 기능 키를 사용하세요.</translation>
     </message>
     <message>
@@ -3902,7 +3902,7 @@
       <translation>프로세스 이름을 애플리케이션 이름으로 사용</translation>
     </message>
     <message>
-      <source>KafkaLab looks up the local process behind each connection and keeps only its name and pid. If this is off, applications are named after their client IDs. A change takes effect the next time you open a cluster.</source>
+      <source>KafkaLab looks up the local process that opened each connection and stores only its name and PID. If this option is off, applications are named after their client IDs. Changes take effect the next time you open a cluster.</source>
       <translation>KafkaLab은 각 연결의 로컬 프로세스를 조회하고 이름과 pid만 보관합니다. 이 옵션을 끄면 클라이언트 ID를 애플리케이션 이름으로 사용합니다. 변경 사항은 다음에 클러스터를 열 때 적용됩니다.</translation>
     </message>
   </context>
@@ -4026,11 +4026,11 @@
       <translation>과거를 표시하는 동안에는 명령을 사용할 수 없습니다. 먼저 실시간으로 돌아가세요.</translation>
     </message>
     <message>
-      <source>{time} is not in the recording.</source>
+      <source>{time} is outside the recording's time range.</source>
       <translation>{time} 시점은 녹화에 없습니다.</translation>
     </message>
     <message>
-      <source>Diagnostic messages are hidden during a mystery exercise. Click “Show diagnostics” to reveal them.</source>
+      <source>Diagnostic messages are hidden during a mystery lesson. Click “Show diagnostics” to reveal them.</source>
       <translation>미스터리 실습 중에는 진단 메시지를 숨깁니다. 표시하려면 “진단 보기”를 클릭하세요.</translation>
     </message>
   </context>
@@ -4045,7 +4045,7 @@
       <translation>지금 종료</translation>
     </message>
     <message>
-      <source>Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer.</source>
+      <source>Kills the nodes that are still running. No acknowledged records are lost, but the next startup will take longer.</source>
       <translation>아직 실행 중인 노드를 강제 종료합니다. 확인된 레코드는 유실되지 않지만 다음 시작이 더 오래 걸립니다.</translation>
     </message>
     <message>
@@ -4129,7 +4129,7 @@
       <translation>레이아웃: 탐색</translation>
     </message>
     <message>
-      <source>Hides the timeline, so that tables show more rows</source>
+      <source>Hides the timeline to make more room for tables</source>
       <translation>타임라인을 숨겨 표에 더 많은 행을 표시합니다</translation>
     </message>
     <message>
@@ -4362,7 +4362,7 @@
       <translation>선택한 행(없으면 최신 행)의 원인이 된 이벤트를 표시합니다</translation>
     </message>
     <message>
-      <source>Events appear here with their causes: elections, fencing, rebalances, kills.</source>
+      <source>Events such as elections, fencing, rebalances and killed nodes appear here with their causes.</source>
       <translation>선출, 펜싱, 리밸런스, 강제 종료 같은 이벤트가 원인과 함께 여기에 표시됩니다.</translation>
     </message>
     <message>
@@ -4496,7 +4496,7 @@
   <context>
     <name>kafkalab/ui/shell/log_view/record_bytes.py</name>
     <message>
-      <source>Offset {offset} of {partition} on {node}</source>
+      <source>Offset {offset} in {partition} on {node}</source>
       <translation>{node}에 있는 {partition}의 오프셋 {offset}</translation>
     </message>
     <message>
@@ -4531,8 +4531,8 @@
       <translation>변경</translation>
     </message>
     <message>
-      <source>Why</source>
-      <translation>원인</translation>
+      <source>Reason</source>
+      <translation>이유</translation>
     </message>
     <message>
       <source>Details</source>
@@ -4657,7 +4657,7 @@
       <translation>이 컴퓨터, 컨테이너, 다른 곳의 클라이언트용 주소</translation>
     </message>
     <message>
-      <source>▲ open to other machines</source>
+      <source>▲ open to the network</source>
       <translation>▲ 다른 컴퓨터에 열려 있음</translation>
     </message>
     <message>
@@ -4752,7 +4752,7 @@
   <context>
     <name>kafkalab/ui/shell/rewind/scrubber.py</name>
     <message>
-      <source>Recorded time</source>
+      <source>Playback position</source>
       <translation>녹화된 시간</translation>
     </message>
     <message>
@@ -5232,7 +5232,7 @@ Choose another directory, or free some disk space.</source>
       <translation>창을 닫을 때까지만 보관</translation>
     </message>
     <message>
-      <source>Used to write records (latest version)</source>
+      <source>Its latest version is used to write records</source>
       <translation>쓰기용, 최신 버전 사용</translation>
     </message>
     <message>
@@ -5269,7 +5269,7 @@ Choose another directory, or free some disk space.</source>
       <translation>연결 중…</translation>
     </message>
     <message>
-      <source>Connected. Enter the subject to use for writing records.</source>
+      <source>Connected. Enter the subject to use when writing records.</source>
       <translation>연결되었습니다. 쓰기에 사용할 서브젝트를 입력하세요.</translation>
     </message>
     <message numerus="yes">
@@ -5347,7 +5347,7 @@ Choose another directory, or free some disk space.</source>
       <translation>중단 완료</translation>
     </message>
     <message>
-      <source>State diagram: now {state}</source>
+      <source>State diagram (current state: {state})</source>
       <translation>상태 다이어그램: 현재 {state}</translation>
     </message>
     <message>

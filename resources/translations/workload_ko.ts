@@ -40,7 +40,7 @@
       <translation>컨슈머 추가</translation>
     </message>
     <message>
-      <source>Change the configs of {name}</source>
+      <source>Change configs for {name}</source>
       <translation>{name} 설정 변경</translation>
     </message>
     <message>
@@ -131,15 +131,15 @@
       <translation>키 기반 파티셔닝</translation>
     </message>
     <message>
-      <source>A producer always sends a key to the same partition. These two producers use different hash functions, so they pick different partitions.</source>
+      <source>A producer always sends records with the same key to the same partition. These two producers use different hash functions, so they pick different partitions for the same key.</source>
       <translation>프로듀서는 같은 키를 항상 같은 파티션으로 보냅니다. 두 프로듀서는 해시가 달라 서로 다른 파티션을 고릅니다.</translation>
     </message>
     <message>
-      <source>Sticky batches</source>
+      <source>Sticky partitioning</source>
       <translation>스티키 배치</translation>
     </message>
     <message>
-      <source>Two producers send records without keys. The “sticky” producer fills one partition's batch at a time, while the “scattered” producer spreads records over many smaller batches.</source>
+      <source>Two producers send records without keys. The “sticky” producer fills a batch for one partition before moving to another. The “scattered” producer spreads its records across partitions in many smaller batches.</source>
       <translation>키가 없을 때 sticky는 한 번에 한 파티션의 배치를 채웁니다. scattered는 같은 레코드를 더 작은 배치로 흩뜨립니다.</translation>
     </message>
     <message>
@@ -219,7 +219,7 @@
       <translation>초당 레코드</translation>
     </message>
     <message>
-      <source>The size to which each value is padded. Values are JSON objects that contain the record's sequence number.</source>
+      <source>Each value is padded to this size. Values are JSON objects that contain the record's sequence number.</source>
       <translation>각 값은 레코드 번호가 담긴 JSON이며 이 크기까지 채워집니다.</translation>
     </message>
     <message>
@@ -247,7 +247,7 @@
       <translation>키의 해시입니다. murmur2는 Java, consistent(CRC32)는 librdkafka, fnv1a는 Sarama와 같습니다. random은 키를 무시합니다.</translation>
     </message>
     <message>
-      <source>How long records without a key stick to one partition (0 = a random partition for each record).</source>
+      <source>How long the producer keeps sending records without a key to the same partition (0 = a random partition for each record).</source>
       <translation>키 없는 레코드를 한 파티션으로 계속 보내는 시간입니다. 0이면 매번 무작위로 고릅니다.</translation>
     </message>
     <message>
@@ -255,7 +255,7 @@
       <translation>배치가 이 바이트 수에 이르면 전송합니다.</translation>
     </message>
     <message>
-      <source>A batch that is not full is sent after this time.</source>
+      <source>How long to wait for a batch to fill up before sending it.</source>
       <translation>가득 차지 않은 배치는 이 시간이 지나면 전송합니다.</translation>
     </message>
     <message>
@@ -287,7 +287,7 @@
       <translation>한 연결에서 응답을 기다릴 수 있는 요청 수입니다.</translation>
     </message>
     <message>
-      <source>A record fails if it is not acknowledged within this time.</source>
+      <source>A send fails if the record is not acknowledged within this time.</source>
       <translation>이 시간 안에 확인되지 않은 레코드는 실패합니다.</translation>
     </message>
     <message>
@@ -307,7 +307,7 @@
       <translation>트랜잭션당 레코드</translation>
     </message>
     <message>
-      <source>With “never”, the first transaction stays open even after the client stops.</source>
+      <source>If set to “never”, the first transaction stays open even after the client stops.</source>
       <translation>never이면 클라이언트가 중지되어도 첫 트랜잭션이 열린 채로 남습니다.</translation>
     </message>
     <message>
@@ -327,7 +327,7 @@
       <translation>정적 멤버가 됩니다. 세션이 만료되기 전에 재시작하면 파티션을 유지합니다. 비워 둘 수 있습니다.</translation>
     </message>
     <message>
-      <source>With “classic”, a member assigns the partitions. With “consumer”, the coordinator assigns them (KIP-848). With “share”, members consume individual records, like a queue (KIP-932).</source>
+      <source>With “classic”, the group leader assigns the partitions. With “consumer”, the coordinator assigns them (KIP-848). With “share”, members consume individual records, as in a queue (KIP-932).</source>
       <translation>classic에서는 멤버가, consumer에서는 코디네이터가 파티션을 할당합니다(KIP-848). share에서는 멤버들이 큐에서처럼 레코드를 하나씩 가져갑니다(KIP-932).</translation>
     </message>
     <message>
@@ -383,7 +383,7 @@
       <translation>실패 시 동작</translation>
     </message>
     <message>
-      <source>The consumer renews its locks between records once half of the lock duration has passed.</source>
+      <source>When about half of the lock duration has passed, the consumer renews its locks before processing the next record.</source>
       <translation>잠금 시간의 절반이 지났으면 레코드 사이에서 잠금을 갱신합니다.</translation>
     </message>
     <message>
@@ -399,15 +399,15 @@
       <translation>fetch.min.bytes를 기다리는 최대 시간입니다. Java의 fetch.max.wait.ms에 해당합니다.</translation>
     </message>
     <message>
-      <source>The maximum size of one response in bytes. The first batch is returned even if it is larger.</source>
+      <source>The maximum size of a fetch response in bytes. The first batch is returned even if it exceeds this limit.</source>
       <translation>응답 하나의 최대 바이트 수입니다. 첫 배치는 더 커도 반환됩니다.</translation>
     </message>
     <message>
-      <source>The maximum number of bytes from one partition in one response.</source>
+      <source>The maximum number of bytes per partition in a fetch response.</source>
       <translation>응답 하나에 담기는 파티션당 최대 바이트 수입니다.</translation>
     </message>
     <message>
-      <source>Fetching pauses while this many KiB are waiting to be processed.</source>
+      <source>Fetching pauses when the amount of unprocessed data reaches this size, in KiB.</source>
       <translation>처리를 기다리는 데이터가 이 크기(KiB)에 이르면 페치를 멈춥니다.</translation>
     </message>
     <message>
@@ -435,7 +435,7 @@
       <translation>오프셋을 커밋하기 전에 각 레코드를 이 토픽에 씁니다(최소 한 번). 비워 둘 수 있습니다.</translation>
     </message>
     <message>
-      <source>Copy to topic</source>
+      <source>Output topic</source>
       <translation>복사할 토픽</translation>
     </message>
     <message>
@@ -522,11 +522,11 @@
       <translation>클라이언트가 자신의 출력을 다시 읽게 됩니다. 다른 토픽을 선택하세요.</translation>
     </message>
     <message>
-      <source>Auto-commit must be disabled so that an offset is not committed before its record has been copied.</source>
+      <source>Disable auto-commit. Otherwise, offsets could be committed before the records are copied.</source>
       <translation>false를 선택하세요. 복사본을 쓰기 전에 오프셋이 커밋되면 안 됩니다.</translation>
     </message>
     <message>
-      <source>Enter a value below {setting}, which is {value}.</source>
+      <source>Enter a value less than {setting} (currently {value}).</source>
       <translation>{setting}({value})보다 작은 값을 입력하세요.</translation>
     </message>
   </context>

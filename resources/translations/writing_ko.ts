@@ -93,7 +93,7 @@
       <translation>바꾸기</translation>
     </message>
     <message>
-      <source>The file contains complete records and can be imported again.</source>
+      <source>The file will contain complete records, so you can import it later.</source>
       <translation>파일에는 레코드의 모든 정보가 담기며 다시 가져올 수 있습니다.</translation>
     </message>
     <message>
@@ -239,11 +239,11 @@
       <translation>키와 값이 있는 레코드</translation>
     </message>
     <message>
-      <source>Each object or row is a value</source>
+      <source>One value per object or row</source>
       <translation>객체나 행 하나가 값 하나</translation>
     </message>
     <message>
-      <source>Each line is a value</source>
+      <source>One value per line</source>
       <translation>한 줄이 값 하나</translation>
     </message>
     <message>
@@ -259,7 +259,7 @@
       <translation>탭 문자</translation>
     </message>
     <message>
-      <source>Vertical bar</source>
+      <source>Pipe (|)</source>
       <translation>세로줄</translation>
     </message>
     <message>
@@ -363,11 +363,11 @@
       <translation>파일</translation>
     </message>
     <message>
-      <source>Keys as</source>
+      <source>Key format</source>
       <translation>키 형식</translation>
     </message>
     <message>
-      <source>Values as</source>
+      <source>Value format</source>
       <translation>값 형식</translation>
     </message>
     <message>
@@ -534,7 +534,7 @@
       <translation>{topic} 토픽의 파티션 {partition}, 오프셋 {offset}에 썼습니다.</translation>
     </message>
     <message>
-      <source>The record may have been stored. If you send it again unchanged, it is stored only once.</source>
+      <source>The record may already have been written. Resending it unchanged will not create a duplicate.</source>
       <translation>레코드가 저장되었을 수 있습니다. 바꾸지 않고 다시 전송하면 한 번만 저장됩니다.</translation>
     </message>
     <message>
@@ -546,7 +546,7 @@
       <translation>편집 후 재전송</translation>
     </message>
     <message>
-      <source>A copy of {topic}, partition {partition}, offset {offset}. The original stays in the log.</source>
+      <source>This is a copy of the record in {topic}, partition {partition}, at offset {offset}. The original stays in the log.</source>
       <translation>{topic} 토픽, 파티션 {partition}, 오프셋 {offset}의 사본입니다. 원본은 로그에 남습니다.</translation>
     </message>
     <message>

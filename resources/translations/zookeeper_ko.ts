@@ -19,7 +19,7 @@
       <translation>소유자</translation>
     </message>
     <message>
-      <source>An ephemeral znode is deleted when the session of its owner ends.</source>
+      <source>An ephemeral znode is deleted when its owner's session ends.</source>
       <translation>임시 znode는 소유자의 세션이 끝나면 삭제됩니다.</translation>
     </message>
     <message>
@@ -122,7 +122,7 @@
       <translation>{time}에 기록됨</translation>
     </message>
     <message>
-      <source>ephemeral: deleted when the session of {owner} ends</source>
+      <source>ephemeral: deleted when {owner}'s session ends</source>
       <translation>임시: {owner}의 세션과 함께 사라짐</translation>
     </message>
     <message>

@@ -180,7 +180,7 @@ def _progress(reading: Reading, progress: Progress, now_ms: float) -> Iterator[s
 def _fetched_range(progress: Progress) -> str:
     if progress.position == progress.first_offset + 1:
         return translatable("fetched offset {offset}").format(offset=progress.first_offset)
-    return translatable("fetched {first}-{last}").format(first=progress.first_offset, last=progress.position - 1)
+    return translatable("fetched offsets {first}-{last}").format(first=progress.first_offset, last=progress.position - 1)
 
 
 def _committed(progress: Progress) -> str:

@@ -90,7 +90,7 @@ class _BatchTreeBuilder:
         indexed = place.base_offset + entry.relative_offset
         skipped = place.position - entry.position
         way = (
-            say.tr("a lookup scans {size} from this position in the file to reach the batch").format(size=say.size(skipped))
+            say.tr("to find the batch, a lookup scans {size} starting at this file position").format(size=say.size(skipped))
             if skipped
             else say.tr("this batch")
         )
@@ -98,7 +98,7 @@ class _BatchTreeBuilder:
             FieldNode(
                 "relative_offset",
                 str(entry.relative_offset),
-                say.tr("plus the segment's base offset = {offset}").format(offset=indexed),
+                say.tr("offset {offset} after adding the segment's base offset").format(offset=indexed),
                 at,
                 at + 4,
             ),
@@ -158,7 +158,7 @@ class _BatchTreeBuilder:
     def _varint(self, name: str, number: Varint, meaning: str = "") -> FieldNode:
         zigzag = number.value * 2 if number.value >= 0 else -number.value * 2 - 1
         say = self._say
-        coding = say.tr("varint, zigzag {number}").format(number=zigzag)
+        coding = say.tr("varint, zigzag-encoded as {number}").format(number=zigzag)
         return self._node(name, str(number.value), " · ".join(filter(None, (meaning, coding))), number.start, number.end)
 
     def _sized(self, name: str, length: Varint, note: str = "") -> list[FieldNode]:

@@ -255,7 +255,7 @@ def _request_produce(row: Row, request: ProduceRequest, say: Voice) -> str:
 
 
 def _request_fetch(row: Row, request: FetchRequest, say: Voice) -> str:
-    text = say.tr("{partition} from {offset}")
+    text = say.tr("{partition} from offset {offset}")
     known = [text.format(partition=part, offset=say.number(part.asked_offset)) for part in partitions_of(row) if part.asked_offset >= 0]
     if request.session_id and request.session_epoch < 0 and not known:
         return say.tr("closes its fetch session")
@@ -375,7 +375,9 @@ def _offset(offset: int, earlier_offset: int | None, say: Voice) -> str:
         return say.tr("offset {offset}").format(offset=say.number(offset)) if offset >= 0 else say.tr("no offset")
     if earlier_offset < 0:
         return say.tr("ok, duplicate of offset {offset} (not appended again)").format(offset=say.number(offset))
-    return say.tr("ok, offset {offset}: a duplicate of {earlier}").format(offset=say.number(offset), earlier=say.number(earlier_offset))
+    return say.tr("ok, offset {offset} (duplicate of offset {earlier})").format(
+        offset=say.number(offset), earlier=say.number(earlier_offset)
+    )
 
 
 def _response_offsets(row: Row, response: ProduceResponse | ListOffsetsResponse | OffsetFetchResponse, say: Voice) -> str:
@@ -403,7 +405,7 @@ def _response_fetch(row: Row, response: FetchResponse, say: Voice) -> str:
 
 
 def _response_share_fetch(row: Row, response: ShareFetchResponse, say: Voice) -> str:
-    text = say.tr("{partition} @ {offsets}, delivery {count}")
+    text = say.tr("{partition} @ {offsets}, delivery attempt {count}")
     acquired = (
         text.format(
             partition=f"{name_of_topic(row, topic)}-{part.partition_index}", offsets=_offsets(acquired, say), count=acquired.delivery_count

@@ -118,7 +118,7 @@ class _EntryChainBuilder:
         # Order this step after the election. The broker may apply the election result before the controller has timestamped the election
         # event.
         began = new._replace(at_ms=max([new.at_ms, *(election.at_ms for election in elections)]))
-        text = say.tr("{node} became the leader but was missing the records from offset {offset}")
+        text = say.tr("{node} became the leader but was missing the records from offset {offset} onward")
         self._add(began, text.format(node=say.node(new.node_id), offset=say.number(new.offset)), offsets=range(new.offset, new.offset + 1))
         if new.node_id != old.node_id:
             self._trace_truncation(max(began.at_ms, self._last_ms))
@@ -140,7 +140,7 @@ class _EntryChainBuilder:
             ev.LogTruncated, self._last_ms, inf, lambda event: self._matches_replica(event) and event.to_offset < entry.end_offset
         )
         if not cuts:
-            text = self._say.tr("So far, {node} has not reported truncating these records.")
+            text = self._say.tr("{node} has not yet reported that it truncated these records.")
             self._tracer.missing(known_ms, text.format(node=self._node))
             return
         span, pair = (self._last_ms, cuts[0].at_ms), {entry.step.node_id, entry.other.node_id}
@@ -265,11 +265,11 @@ class _EntryChainBuilder:
             trace_removal(self._tracer, entry.topic, entry.partition, entry.start_offset, self._last_ms + ONE_COMMIT_MS)
             text = say.tr("the log start offset advanced past these records")
         elif entry.start_offset < entry.other.offset and self._tracer.trace(self._truncating_election()):
-            text = say.tr("these records were written at offsets that the group had already fetched before the original records were lost")
+            text = say.tr("these records reused the offsets of lost records, and the group had already read past those offsets")
         else:
             self._trace_reset()
             text = (
-                say.tr("an offset past these records was committed")
+                say.tr("the committed offset was moved past these records")
                 if entry.cause == "commit"
                 else say.tr("the consumer changed its position")
             )

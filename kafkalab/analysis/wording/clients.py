@@ -11,8 +11,8 @@ from kafkalab.engine.telemetry.schema_failures import SchemaNotFound, SchemaReje
 from kafkalab.engine.telemetry.voice import Voice, Wording, Wordings, Words
 
 HANDSHAKE_CAUSES: Final[dict[str, str]] = {
-    "plaintext_to_tls": translatable("plaintext to a TLS port"),
-    "tls_to_plaintext": translatable("TLS to a plaintext port"),
+    "plaintext_to_tls": translatable("plaintext connection to a TLS port"),
+    "tls_to_plaintext": translatable("TLS connection to a plaintext port"),
     "unknown_authority": translatable("unknown CA"),
     "wrong_host_name": translatable("wrong host name"),
     "certificate_expired": translatable("certificate expired"),
@@ -22,7 +22,7 @@ HANDSHAKE_CAUSES: Final[dict[str, str]] = {
     "no_mapping_rule": translatable("no matching principal mapping rule"),
     "tls_failed": translatable("TLS handshake failed"),
     "sasl_missing": translatable("unauthenticated request"),
-    "sasl_unexpected": translatable("SASL to a non-SASL port"),
+    "sasl_unexpected": translatable("SASL login on a non-SASL port"),
     "wrong_mechanism": translatable("wrong SASL mechanism"),
     "unknown_user": translatable("unknown user"),
     "wrong_password": translatable("wrong password"),

@@ -43,11 +43,11 @@ def _stepped(event: RebalanceStepped, say: Voice) -> Words:
 
 def _offsets_reset(event: ev.OffsetsReset, say: Voice) -> Words:
     if all(move.new < 0 for move in event.moves):
-        headline = say.tr("offsets of group {group_id} deleted")
+        headline = say.tr("offsets deleted for group {group_id}")
     elif all(move.old < 0 for move in event.moves):
-        headline = say.tr("offsets of group {group_id} set")
+        headline = say.tr("offsets set for group {group_id}")
     else:
-        headline = say.tr("offsets of group {group_id} reset")
+        headline = say.tr("offsets reset for group {group_id}")
 
     def offset(value: int) -> str:
         return say.tr("none") if value < 0 else say.number(value)
@@ -82,7 +82,7 @@ def _coordinator_stalled(event: ev.CoordinatorStalled, say: Voice) -> Words:
 
 def _transaction_timed_out(event: ev.TransactionTimedOut, say: Voice) -> Words:
     return Words(
-        say.tr("transaction of {transactional_id} timed out and was aborted").format(transactional_id=event.transactional_id),
+        say.tr("transaction for {transactional_id} timed out and was aborted").format(transactional_id=event.transactional_id),
         say.tr("open for {span}").format(span=say.span(event.open_ms)),
         f"transaction.timeout.ms {say.span(event.timeout_ms)}",
     )

@@ -21,7 +21,7 @@ def _lost(event: RecordsLost, say: Voice) -> Words:
         why = say.tr("{old} acknowledged the records with acks=1 before they were replicated to the new leader, {new}")
     else:
         why = say.tr("{new} became the leader without these records")
-    offsets = say.tr("offsets {first} to {last} of leader epoch {epoch}, written by {clients}").format(
+    offsets = say.tr("offsets {first} to {last} in leader epoch {epoch}, written by {clients}").format(
         first=say.number(event.start_offset),
         last=say.number(event.end_offset - 1),
         epoch=event.leader_epoch,

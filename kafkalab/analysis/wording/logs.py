@@ -20,7 +20,7 @@ def _truncated(event: ev.LogTruncated, say: Voice) -> Words:
 def _recovered(event: ev.LogRecovered, say: Voice) -> Words:
     if event.is_damaged:
         return _damaged(event, say)
-    text = say.tr("{name} recovered the log of {topic}-{partition}")
+    text = say.tr("{name} recovered the log for {topic}-{partition}")
     return Words(text.format(name=say.node(event.node_id), topic=event.topic, partition=event.partition), cut(event.cut_bytes, say))
 
 
@@ -33,7 +33,7 @@ def _damaged(event: ev.LogRecovered, say: Voice) -> Words:
 
 def _damage_detail(event: ev.LogRecovered, say: Voice) -> str:
     if event.zeroed_bytes:
-        return say.tr("{size} of zero bytes removed").format(size=say.size(event.zeroed_bytes))
+        return say.tr("{size} of zero-filled data removed").format(size=say.size(event.zeroed_bytes))
     if not event.kept_files:
         recovery_point = event.log_end_offset + event.missing_offsets
         return say.tr("the log had been flushed up to offset {offset}").format(offset=say.number(recovery_point))

@@ -13,10 +13,10 @@ VALUE_LENGTH_MAX: Final = 200
 """Longer config values are truncated. A throttled replica list can be thousands of characters long."""
 
 _HEADLINES: Final = {
-    "topic": translatable("configs of topic {name} changed"),
-    "broker": translatable("configs of broker {name} changed"),
-    "group": translatable("configs of group {name} changed"),
-    "client-metrics": translatable("configs of metrics subscription {name} changed"),
+    "topic": translatable("configs changed for topic {name}"),
+    "broker": translatable("configs changed for broker {name}"),
+    "group": translatable("configs changed for group {name}"),
+    "client-metrics": translatable("configs changed for metrics subscription {name}"),
 }
 
 

@@ -47,7 +47,7 @@ def _session_ended(event: zk.ZkSessionEnded, say: Voice) -> Words:
     if not event.is_expired:
         return Words(say.tr("{name} closed its ZooKeeper session").format(name=owner), deleted)
     silence = say.tr("ZooKeeper received no heartbeat for {time}").format(time=say.span(event.timeout_ms))
-    return Words(say.tr("the ZooKeeper session of {name} expired").format(name=owner), silence, deleted)
+    return Words(say.tr("the ZooKeeper session for {name} expired").format(name=owner), silence, deleted)
 
 
 def _session_changed(event: zk.ZkSessionChanged, say: Voice) -> Words:

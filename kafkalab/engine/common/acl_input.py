@@ -47,7 +47,7 @@ def checked(acl: Acl) -> Acl:
     :raises ValueError: if the ACL can never match. The message suggests a correction.
     """
     if any(len(text.encode()) > TEXT_BYTES_MAX for text in (acl.principal, acl.resource_name)):
-        raise ValueError(translatable("A name in an ACL can have at most 32,767 bytes."))
+        raise ValueError(translatable("Names in an ACL must not exceed 32,767 bytes."))
     kind, _, user = acl.principal.partition(":")
     if not kind or not user or (kind != "User" and kind.lower() == "user"):
         raise ValueError(translatable("Enter a principal such as User:alice, or User:* for all users."))

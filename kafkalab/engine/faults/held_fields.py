@@ -170,7 +170,7 @@ def _checked_value(field: HeldField, value: Any) -> FieldValue:
         if not isinstance(value, str) or value.encode(errors="replace").decode() != value:
             raise InvalidRule(translatable("{name} must be a string, not {value}.").format(name=field.path, value=repr(value)))
         if len(value.encode()) > TEXT_BYTES_MAX:
-            raise InvalidRule(translatable("{name} can have at most {size} bytes.").format(name=field.path, size=TEXT_BYTES_MAX))
+            raise InvalidRule(translatable("{name} must not exceed {size} bytes.").format(name=field.path, size=TEXT_BYTES_MAX))
         return value
     low, high = (-1, 1) if field.path == "acks" else (0, 1) if field.path == "isolation_level" else _RANGES[field.kafka_type]
     if isinstance(value, str):

@@ -51,10 +51,10 @@ def checked(rule: Rule) -> Rule:
     """
     _check_values(rule)
     if len(rule.effects) != 1:
-        text = translatable("A rule needs exactly one of: error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence.")
+        text = translatable("A rule must specify exactly one of: error, delay_ms, throttle_ms, drop, close, corrupt, hold, expire, fence.")
         raise InvalidRule(text)
     if rule.after_work and rule.effect not in _BEFORE_OR_AFTER:
-        raise InvalidRule(translatable("Only error, delay_ms and close can be combined with after_work."))
+        raise InvalidRule(translatable("after_work can only be used with error, delay_ms or close."))
     if rule.client is not None and rule.client.startswith(OWN_CLIENT_PREFIXES):
         raise InvalidRule(translatable("Rules do not apply to KafkaLab's internal client {client}.").format(client=rule.client))
     try:
@@ -114,7 +114,7 @@ def check_number(name: str, value: Any, low: float, high: float) -> None:
         raise InvalidRule((whole if is_whole else other).format(name=name, value=repr(value)))
     if not low <= value <= high:
         shown = {"low": low, "high": high, "value": value, "nearest": low if value < low else high}
-        text = translatable("{name} must be from {low} to {high}, not {value}. The closest valid value is {nearest}.")
+        text = translatable("{name} must be between {low} and {high}, but got {value}. The closest valid value is {nearest}.")
         raise InvalidRule(text.format(name=name, **{key: str(number).removesuffix(".0") for key, number in shown.items()}))
 
 

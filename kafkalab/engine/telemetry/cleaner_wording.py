@@ -31,7 +31,7 @@ def why_limited(facts: CleanerFacts, now_ms: float, say: Voice) -> str:
             text = say.tr("Records starting at offset {offset} cannot be compacted for another {span} (min.compaction.lag.ms).")
             return text.format(offset=offset, span=say.span(facts.limit_ends_ms - now_ms))
         case CleanerLimit.MIN_LAG:
-            return say.tr("Records starting at offset {offset} have just become eligible for compaction (min.compaction.lag.ms).").format(
+            return say.tr("Records from offset {offset} onward have just become eligible for compaction (min.compaction.lag.ms).").format(
                 offset=offset
             )
         case _:

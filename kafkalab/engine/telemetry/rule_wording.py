@@ -22,14 +22,14 @@ _ORDERS: Final = {
 }
 _DONE: Final = {
     Effect.ERROR: translatable("{detail} injected by rule {rule}"),
-    Effect.DELAY: translatable("delayed {detail} by rule {rule}"),
-    Effect.THROTTLE: translatable("throttled {detail} by rule {rule}"),
+    Effect.DELAY: translatable("delayed for {detail} by rule {rule}"),
+    Effect.THROTTLE: translatable("throttled for {detail} by rule {rule}"),
     Effect.DROP_REQUEST: translatable("request dropped by rule {rule}"),
     Effect.DROP_RESPONSE: translatable("response dropped by rule {rule}"),
     Effect.CLOSE: translatable("connection closed by rule {rule}"),
     Effect.CORRUPT: translatable("batch corrupted by rule {rule}"),
     Effect.HOLD: translatable("held by rule {rule}"),
-    Effect.EXPIRE: translatable("session expired by rule {rule}"),
+    Effect.EXPIRE: translatable("rule {rule} forced the session to expire"),
     Effect.FENCE: translatable("producer fenced by rule {rule}"),
 }
 _CONDITIONS: Final = {
@@ -48,7 +48,7 @@ _CHANGES: Final = {
     "off": translatable("rule {rule} disabled"),
 }
 _OUTCOMES: Final = {
-    "released": translatable("held {api} request from {client} released"),
+    "released": translatable("released the held {api} request from {client}"),
     "failed": translatable("held {api} request from {client} failed with an error"),
     "abandoned": translatable("{client} disconnected while its {api} request was held"),
 }
@@ -62,7 +62,7 @@ def rule_words(rule: Rule) -> str:
     times = translatable("once") if rule.times == 1 else translatable("{count} times").format(count=rule.times)
     details = (
         translatable("after handling the request") if rule.after_work else "",
-        translatable("from nodes") if rule.from_nodes else "",
+        translatable("sent by cluster nodes") if rule.from_nodes else "",
         *(text.format(name=value) for name, text in _CONDITIONS.items() if (value := getattr(rule, name)) is not None),
         translatable("after the first {count}").format(count=rule.after) if rule.after else "",
         translatable("with {percent:g}% probability").format(percent=rule.probability * 100) if rule.probability < 1 else "",

@@ -23,5 +23,5 @@ def system_context() -> ssl.SSLContext:
 
 def explain_untrusted(url: str, error: ssl.SSLCertVerificationError) -> str:
     """Return an error message for a certificate that :func:`system_context` rejected."""
-    message = translatable("The certificate of {url} is not trusted ({reason}). Check the URL, or add the CA to the system trust store.")
+    message = translatable("The certificate for {url} is not trusted ({reason}). Check the URL, or add the CA to the system trust store.")
     return message.format(url=url, reason=getattr(error, "verify_message", error))

@@ -171,18 +171,18 @@ class ClientCommands(WireCommands, AclCommands):
             )
         return self.describe().topics[name]
 
-    @command("Change configs of topic {name}", title="Change topic configs", tip="Takes effect without a restart.", menu=TOPIC)
+    @command("Change configs for topic {name}", title="Change topic configs", tip="Takes effect without a restart.", menu=TOPIC)
     def alter_topic(self, name: str, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change topic configs and wait until the brokers have applied them. A value of None removes the config."""
         self._alter(translatable("Changing topic {topic!r}").format(topic=name), name, config, timeout)
 
     # This command is local-only because broker configs can refer to files, such as key stores.
     @command(
-        "Change configs of all brokers", tip="Takes effect immediately. Per-broker and per-topic configs take precedence.", local_only=True
+        "Change configs for all brokers", tip="Takes effect immediately. Per-broker and per-topic configs take precedence.", local_only=True
     )
     def alter_brokers(self, config: Settings, *, timeout: float = COMMAND_TIMEOUT_S) -> None:
         """Change cluster-wide broker configs and wait until the brokers have applied them. A value of None removes the config."""
-        self._alter(translatable("Changing the configs of all brokers"), None, config, timeout)
+        self._alter(translatable("Changing configs for all brokers"), None, config, timeout)
 
     def _alter(self, what: str, topic: str | None, config: Settings, timeout: float) -> None:
         from kafkalab.client.configs import alter_broker_defaults, alter_topics, has_own_values
@@ -342,7 +342,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         :param torn_tail: the number of unsynced bytes to keep at the end of each file, to simulate a partial write.
         """
         if torn_tail < 0:
-            raise InvalidArgument(translatable("torn_tail must be 0 or more bytes, not {size}.").format(size=torn_tail))
+            raise InvalidArgument(translatable("torn_tail must be a non-negative number of bytes, not {size}.").format(size=torn_tail))
         self._supervisor.end(node_id, lambda runner: runner.power_loss(torn_tail), POWER_LOSS)
 
     @command(
@@ -493,7 +493,7 @@ class ClusterCommands(ClientCommands, LogCommands, RuleCommands, MigrationComman
         """Remove a controller from the quorum and the cluster, stopping it if it is running."""
         self._remove_controller(node_id, timeout)
 
-    @command("Upgrade the cluster", tip="Upgrades the feature levels to the defaults for a new cluster. This cannot be undone.")
+    @command("Upgrade the cluster", tip="Upgrades all features to the levels that a new cluster would use. This cannot be undone.")
     def upgrade(self, timeout: float = QUORUM_TIMEOUT_S) -> dict[str, int]:
         """Upgrade the feature levels to the defaults for a new cluster, and return the levels that changed.
 

@@ -69,7 +69,8 @@ class JavaCommands:
         if "listeners" in given:
             raise HostError(
                 translatable(
-                    "Set the worker's port instead of listeners. The worker only listens on loopback because it can access your files."
+                    "Set the worker's port instead of the listeners config. The worker can access your files, so it only listens on "
+                    "the loopback interface."
                 )
             )
         java = self._get_java_supervisor()

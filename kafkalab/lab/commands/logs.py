@@ -28,7 +28,7 @@ class LogCommands:
     _logs: LogAccess
 
     @command(
-        lambda call: translatable("Roll the log of {name}").format(name=_logs(call)),
+        lambda call: translatable("Roll the log for {name}").format(name=_logs(call)),
         title="Roll now",
         tip="Closes the active segment and starts a new one. Only closed segments are compacted.",
         menu=TOPIC,
@@ -38,7 +38,7 @@ class LogCommands:
         self._logs.roll(topic, partition, node)
 
     @command(
-        lambda call: translatable("Clean the log of {name}").format(name=_logs(call)),
+        lambda call: translatable("Clean the log for {name}").format(name=_logs(call)),
         title="Clean now",
         tip="Runs compaction and retention now, regardless of the dirty ratio. The topic's retention configs still apply.",
         menu=TOPIC,

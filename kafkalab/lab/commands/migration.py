@@ -21,7 +21,7 @@ def _describe_migrate(call: Spoken) -> str:
         return translatable("Run the next migration step")
     if call["until"] == "end":
         return translatable("Migrate to KRaft")
-    return translatable("Migrate to KRaft up to the {goal} phase").format(goal=call["until"])
+    return translatable("Run the KRaft migration up to the {goal} phase").format(goal=call["until"])
 
 
 class MigrationCommands:

@@ -136,7 +136,7 @@ class RuleCommands:
     @command(
         _describe_switch_rule,
         title="Enable or disable a rule",
-        tip="Enables or disables a rule without changing its position in the list, its counters or its held requests.",
+        tip="Enables or disables a rule. The rule keeps its position, counters and held requests.",
         menu=FAULTS,
     )
     def switch_rule(self, rule_id: int, *, on: bool = False) -> None:

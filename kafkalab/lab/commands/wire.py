@@ -95,22 +95,22 @@ class WireCommands:
                 str(partition): list(replicas) for partition, replicas in propose_plan(client, topic, brokers, replication_factor).items()
             }
 
-    @command("Throttle reassignments", tip="Changes the throttle of ongoing reassignments, or removes all throttles.", menu=TOPIC)
+    @command("Throttle reassignments", tip="Changes the throttle for ongoing reassignments, or removes all throttles.", menu=TOPIC)
     def throttle_moves(self, bytes_per_second: int | None, *, timeout: float = TIMEOUT_S) -> None:
         """Set the per-broker rate limit for ongoing reassignments. None removes all replication throttles from the cluster."""
-        with self._admin.session(translatable("Throttling moves"), timeout) as client:
+        with self._admin.session(translatable("Throttling reassignments"), timeout) as client:
             self._admin.moves.set_throttle(client, bytes_per_second)
 
     @command("Cancel reassignments", tip="Cancels ongoing reassignments. The partitions keep their original replicas.", menu=TOPIC)
     def cancel_moves(self, topic: str | None = None, *, timeout: float = TIMEOUT_S) -> None:
         """Cancel the reassignments of one topic or all topics, and remove their throttles."""
-        with self._admin.session(translatable("Canceling moves"), timeout) as client:
+        with self._admin.session(translatable("Canceling reassignments"), timeout) as client:
             self._admin.moves.cancel(client, topic)
 
     # --- groups --------------------------------------------------------------------------------------
 
     @command(
-        "Reset offsets of {group}",
+        "Reset offsets for {group}",
         title="Reset offsets",
         tip="Resets the offsets of an inactive group to reprocess or skip records.",
         menu=GROUP,
@@ -149,7 +149,7 @@ class WireCommands:
                 set_positions(client, group, {change.partition: Committed(change.new) for change in changes})
         return {str(change.partition): change.new for change in changes}
 
-    @command("Set offsets of {group}", title="Set offsets", tip="Commits or deletes individual offsets of an inactive group.", menu=GROUP)
+    @command("Set offsets for {group}", title="Set offsets", tip="Commits or deletes individual offsets for an inactive group.", menu=GROUP)
     def set_offsets(self, group: str, offsets: Settings, *, timeout: float = TIMEOUT_S) -> None:
         """Commit the given offsets: ``{"orders-0": 500}``. A value can also be an (offset, metadata) pair, or None to delete the offset."""
         from kafkalab.client.groups import Committed, set_positions
@@ -158,11 +158,11 @@ class WireCommands:
             offset, metadata = value if isinstance(value, tuple | list) else (value, "")
             return None if offset is None else Committed(_non_negative_int(offset), str(metadata))
 
-        with self._admin.session(translatable("Setting offsets of group {group!r}").format(group=group), timeout) as client:
+        with self._admin.session(translatable("Setting offsets for group {group!r}").format(group=group), timeout) as client:
             set_positions(client, group, _by_partition(offsets, read, "500"))
 
     @command(
-        "Remove members of {group}",
+        "Remove members from {group}",
         title="Remove members",
         tip="Removes members from a group and immediately reassigns their partitions. Consumers that are still running will rejoin.",
         menu=GROUP,
@@ -171,7 +171,7 @@ class WireCommands:
         """Remove group members by member id, instance id or client id (all members by default), and return their member ids."""
         from kafkalab.client.groups import remove_members
 
-        with self._admin.session(translatable("Removing members of group {group!r}").format(group=group), timeout) as client:
+        with self._admin.session(translatable("Removing members from group {group!r}").format(group=group), timeout) as client:
             return remove_members(client, group, member)
 
     @command("Delete group {group}", title="Delete group", tip="Deletes an inactive group and its committed offsets.", menu=GROUP)

@@ -72,14 +72,16 @@ class LinkControl:
     def lose(self, a: Party, b: Party, probability: float, *, one_way: bool) -> None:
         """Simulate packet loss with retransmission."""
         if not 0 <= probability <= 1:
-            raise InvalidArgument(translatable("A probability must be from 0 to 1, not {probability:g}.").format(probability=probability))
+            raise InvalidArgument(
+                translatable("The probability must be between 0 and 1, not {probability:g}.").format(probability=probability)
+            )
         self._change(self._pairs(a, b), both_ways=not one_way, loss=float(probability))
 
     def slow(self, a: Party, b: Party, bytes_per_second: float, *, one_way: bool) -> None:
         """Limit the bandwidth of a link."""
         if not bytes_per_second >= 0:
             raise InvalidArgument(
-                translatable("A rate must be at least 1 byte per second, or 0 for no limit, not {rate:g}.").format(rate=bytes_per_second)
+                translatable("Invalid rate {rate:g}. Use at least 1 byte per second, or 0 for no limit.").format(rate=bytes_per_second)
             )
         self._change(self._pairs(a, b), both_ways=not one_way, bytes_per_second=float(bytes_per_second))
 

@@ -94,7 +94,7 @@ class ProcessRunner:
         except ChildEnded:
             pass
         if self._gone.is_set():
-            raise NodeFailed(self.failure or translatable("the process of node {node_id} exited").format(node_id=self.spec.node_id))
+            raise NodeFailed(self.failure or translatable("the process for node {node_id} exited").format(node_id=self.spec.node_id))
 
     def stop(self, timeout: float, *, hands_over: bool = True) -> None:
         """Perform a controlled shutdown. The process is killed on timeout, unless it is already closing its logs."""

@@ -44,7 +44,8 @@ def check_timeout(timeout: float) -> None:
 def too_few_hits(state: RuleState, wanted: int, timeout: float) -> HostError:
     """Build the timeout error for a fault rule that did not fire the expected number of times."""
     text = translatable(
-        "Timed out after {seconds:g} s: rule {rule} was triggered {hits} of the expected {wanted} times. Matching requests: {seen}."
+        "Timed out after {seconds:g} s waiting for rule {rule} to trigger (expected hits: {wanted}, actual hits: {hits}, matching "
+        "requests: {seen})."
     )
     return HostError(text.format(rule=state.id, hits=state.hits, wanted=wanted, seconds=timeout, seen=state.seen))
 

@@ -319,12 +319,14 @@ def check_options(brokers: int, controllers: int, *, combined: bool, log_dirs: i
     for asked in listeners.brokers:
         if not 0 <= asked.port <= PORT_MAX - last:
             what = (
-                translatable("The port") if asked is listeners.main else translatable("The port of listener {name}").format(name=asked.name)
+                translatable("The port")
+                if asked is listeners.main
+                else translatable("The port for listener {name}").format(name=asked.name)
             )
             raise HostError(
-                translatable("{what} cannot be {port}. With {brokers} brokers, use a port up to {limit}, or 0 to pick free ports.").format(
-                    what=what, port=asked.port, brokers=brokers, limit=PORT_MAX - last
-                )
+                translatable(
+                    "{what} cannot be {port}. With {brokers} brokers, the highest allowed value is {limit}. Use 0 to pick free ports."
+                ).format(what=what, port=asked.port, brokers=brokers, limit=PORT_MAX - last)
             )
 
 

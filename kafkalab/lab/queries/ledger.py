@@ -61,7 +61,7 @@ class LedgerAccess(ClientFindings):
 
         if not isinstance(entry, LedgerEntry):
             raise HostError(
-                translatable("{value} is not a ledger entry. Pass one of the items in a ledger count's entries attribute.").format(
+                translatable("{value} is not a ledger entry. Pass an item from an entries list, such as ledger.lost.entries.").format(
                     value=repr(entry)
                 )
             )

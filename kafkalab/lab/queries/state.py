@@ -67,7 +67,7 @@ class StateQueries:
         cluster, reason = self._wait_for_snapshot(lambda cluster: why_no_leader(cluster, topic, partition, other_than), timeout)
         if reason is None:
             return cluster.leader(topic, partition)
-        text = translatable("Timed out after {seconds:g} s waiting for a leader of {topic}-{partition}: {reason}.")
+        text = translatable("Timed out after {seconds:g} s waiting for {topic}-{partition} to have a leader: {reason}.")
         raise HostError(text.format(seconds=timeout, topic=topic, partition=partition, reason=reason))
 
     @query()

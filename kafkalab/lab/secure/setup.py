@@ -167,7 +167,8 @@ def check_rights_of_controllers(listeners: ListenerPlans, settings: Mapping[str,
         listener=listeners.controller_alias, principal=ANONYMOUS
     )
     remedy = translatable(
-        "Remove the listener from listeners and advertised.listeners so that KafkaLab secures it, or add {principal} to super.users."
+        "Either add {principal} to super.users, or let KafkaLab secure this listener by removing it from the listeners and "
+        "advertised.listeners configs."
     ).format(principal=ANONYMOUS)
     if controllers > 1:
         raise HostError(

@@ -46,8 +46,8 @@ _DOUBTS_OF_LINES: Final = {
     ),
 }
 _COMPRESSED: Final = translatable("Some records exceed the topic's max.message.bytes unless they are compressed. Lines: {lines}.")
-_LEFT_OUT_VALUE: Final = translatable("Records without a value are tombstones. Lines: {lines}.")
-_REORDERED: Final = translatable("The records are written in the order of their offsets, not in the order of the file.")
+_LEFT_OUT_VALUE: Final = translatable("Records without a value are imported as tombstones. Lines: {lines}.")
+_REORDERED: Final = translatable("The records are written in offset order, not in the order they appear in the file.")
 _SHOWN_ONLY: Final = translatable(
     "{program} exports decoded data. Records that were decoded with a schema are imported as JSON unless you choose a format."
 )
@@ -170,7 +170,8 @@ class RecordFile:
             survey.origin, self._is_sorted_first = "", False
         if self.options.key_field and survey.layout is not RowLayout.VALUES:
             raise FileRefusal(
-                Matter.LAYOUT, translatable("A key field can only be used when each object or row is imported as the record value.")
+                Matter.LAYOUT,
+                translatable("A key field can only be used when entire JSON objects or table rows are imported as record values."),
             )
         self._is_decided = True
 
@@ -218,7 +219,9 @@ class RecordFile:
         if "value" not in fields:
             raise FileRefusal(
                 Matter.LAYOUT,
-                translatable("The record has no “value” field. Add the field, or import each object or row as a record value."),
+                translatable(
+                    "The record has no “value” field. Add the field, or import entire JSON objects or table rows as record values."
+                ),
             )
         if self.survey.is_table:
             self._read_cells(fields, entry.line)
@@ -260,7 +263,7 @@ class RecordFile:
         except FormatError:
             if is_table and (columns := self._string_columns(written)):
                 text = translatable(
-                    "The schema expects strings where the row has numbers or booleans. Import these columns as text: {names}."
+                    "The row contains numbers or booleans, but the schema expects strings. Import these columns as text: {names}."
                 )
                 names = ", ".join(brief(column, 60) for column in columns)
                 raise FileRefusal(Matter.MIXED_COLUMNS, text.format(names=names)) from None
@@ -312,14 +315,14 @@ class RecordFile:
         if survey.is_table and survey.layout is RowLayout.VALUES:
             unnamed = (f"column_{number}" for number, name in enumerate(self._column_names, 1) if not name)
             if unknown := self.options.text_columns.difference(self._column_names, unnamed, ("*", "")):
-                text = translatable("These text columns were not found in the table: {names}.")
+                text = translatable("These columns were specified as text columns, but are not in the table: {names}.")
                 survey.doubts.append((Matter.MIXED_COLUMNS, text.format(names=_format_list([brief(name, 30) for name in sorted(unknown)]))))
         for index, (column, (line, cell)) in enumerate(self._cells.doubtful().items()):
             survey.doubtful_columns.add(column)
             if index < _LISTED_MAX:
                 text = translatable(
-                    "The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” in line {line}. "
-                    "Write numbers like 1234.5, or make it a text column."
+                    "The column “{name}” mixes numbers and text, or uses a localized number format: “{cell}” on line {line}. Use a "
+                    "number format such as 1234.5, or import the column as text."
                 )
                 survey.doubts.append((Matter.MIXED_COLUMNS, text.format(name=brief(column, 30), cell=brief(cell, 30), line=line)))
         if survey.is_table and survey.count > 1 and _TOTAL.fullmatch(next(filter(None, last.data.values()), "")):

@@ -17,7 +17,7 @@ from kafkalab.records.files.origins import origin_of, refuse_lossy_table
 
 _BY_POSITION: Final = {1: ["value"], 2: ["key", "value"]}
 _RESEMBLES: Final = translatable(
-    "The fields look like Kafka records, but the key or value field is missing. Each whole entry is imported as a record value."
+    "The entries look like Kafka records but are missing the key or value field, so the entire entry is used as the record value."
 )
 
 
@@ -60,12 +60,11 @@ def decide_for_json(entries: Iterable[Entry], survey: Survey) -> None:
             wrapping_line = wrapping_line or (line if _wraps_records(data) else 0)
     survey.layout = RowLayout.RECORDS if records and 2 * (records + resembling) >= count else RowLayout.VALUES
     if survey.layout is RowLayout.RECORDS:
-        doubt = (
-            translatable("The objects have only a “value” field. Its content is imported as the record value.") if has_only_values else ""
-        )
+        doubt = translatable("Each object contains only a “value” field, which is imported as the record value.") if has_only_values else ""
     elif records:
         message = translatable(
-            "Line {line} looks like a record with key and value, but line {other} does not. Each whole entry is imported as a record value."
+            "Line {line} looks like a key-value record, but line {other} does not. All entries are therefore imported in full as "
+            "record values."
         )
         doubt = message.format(line=record_line, other=other_line)
     elif wrapping_line:
@@ -82,7 +81,7 @@ def decide_for_text(entries: Iterable[Entry], head: Sequence[str], survey: Surve
         if text and text.lstrip().startswith("{"):
             with suppress(JsonError):
                 if _is_record(tuple(read_json(text))):
-                    message = translatable("Line {line} looks like a record with key and value, but the file does not start with JSON.")
+                    message = translatable("Line {line} looks like a key-value record, but the file does not start with JSON.")
                     survey.doubts.append((Matter.LAYOUT, message.format(line=line)))
                     return
     if tables.is_likely_table(head):

@@ -81,7 +81,8 @@ class Limits:
             for name, bound_ms in self.timestamp_bounds_ms.items():
                 if timestamp_ms < bound_ms if name == _BEFORE else timestamp_ms > bound_ms:
                     text = translatable(
-                        "The topic's {setting} does not allow the timestamp {time}. Change the config, or import without timestamps."
+                        "The timestamp {time} is outside the range allowed by the topic's {setting}. Change the config, or import "
+                        "without timestamps."
                     )
                     raise FileRefusal(Matter.TIMESTAMPS, text.format(setting=name, time=format_time(timestamp_ms)))
         return self.batch_bytes_max is not None and self._check_size(record, self.batch_bytes_max)

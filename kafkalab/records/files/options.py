@@ -130,7 +130,7 @@ class Survey:
         elif self.layout is RowLayout.LINES:
             sentences.append(translatable("Each line is imported as a record value."))
         elif self.layout is RowLayout.VALUES:
-            rows = translatable("Each row is imported as a JSON object in the record value.")
+            rows = translatable("Each row is converted to a JSON object and imported as a record value.")
             sentences.append(rows if self.is_table else translatable("Each JSON document is imported as a record value."))
         return sentences
 

@@ -95,8 +95,8 @@ def restore(origin: Origin, written: Mapping[str, Any], fields: dict[str, Any], 
 
 def _incomplete_export_error(origin: Origin) -> FormatError:
     if origin is Origin.CONSOLE:
-        return FormatError(translatable("Redpanda Console did not export all bytes of this record. Export it with “Include raw data”."))
-    message = translatable("{program} did not export all bytes of this record. Export the topic with kafkalab export.")
+        return FormatError(translatable("Redpanda Console did not export this record in full. Export it with “Include raw data”."))
+    message = translatable("{program} did not export this record in full. Export the topic with kafkalab export.")
     return FormatError(message.format(program=origin))
 
 

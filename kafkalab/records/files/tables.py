@@ -196,7 +196,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
         # If the user supplies column names, the file is assumed to have no header. If the first row still looks like a header, let the user
         # decide.
         if _record_header([first]) or _is_clearly_header(first, sample[1:]):
-            message = translatable("Line {line} is read as data, but looks like a header: “{cells}”.")
+            message = translatable("Line {line} looks like a header but is treated as data: “{cells}”.")
             table.doubts.append((Matter.HEADER, message.format(line=first.line, cells=_shown(first))))
         return None
     header = _record_header(sample) or _first_full_row(sample)
@@ -210,7 +210,7 @@ def _find_header(table: Table, sample: Sequence[_Row], given_names: Sequence[str
         table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
         return None
     else:
-        message = translatable("Line {line} is used as the header, but could be data: “{cells}”.")
+        message = translatable("Line {line} is used as the header, but it may be a data row: “{cells}”.")
     table.doubts.append((Matter.HEADER, message.format(line=header.line, cells=_shown(header))))
     return header
 

@@ -126,7 +126,7 @@ class _Builder:
 
 def _attribute(schema: dict[str, Any], name: str, kind: type, is_valid: Callable[[Any], bool] = lambda value: True) -> Any:
     if name not in schema:
-        raise FormatError(translatable("The attribute '{name}' is missing in {found}").format(name=name, found=brief_json(schema, 80)))
+        raise FormatError(translatable("The attribute '{name}' is missing from {found}").format(name=name, found=brief_json(schema, 80)))
     if not isinstance(schema[name], kind) or not is_valid(schema[name]):
         raise FormatError(translatable("The attribute '{name}' cannot be {found}.").format(name=name, found=brief_json(schema[name], 80)))
     return schema[name]

@@ -121,7 +121,7 @@ def inflated(packed: bytes, window_bits: int, bytes_max: int) -> bytes:
 
 
 def damaged() -> FormatError:
-    return FormatError(translatable("The compressed data in this record is damaged."))
+    return FormatError(translatable("The compressed data in this record is corrupt."))
 
 
 def unpacks_too_large() -> FormatError:

@@ -82,7 +82,7 @@ class JsonSchema(Schema):
                 violation = Check(self.documents, allowance_s).violation(data, self.documents.root, self._resolver)
         except TimeoutError:
             self._reading_s = CHECK_AFTER_TIMEOUT_S
-            raise FormatError(translatable("The record was not validated because validation against this schema timed out.")) from None
+            raise FormatError(translatable("Schema validation timed out, so the record was not validated.")) from None
         if violation is not None:
             message = translatable("{field} violates the schema: {reason}")
             raise FormatError(message.format(field=brief(violation.json_path), reason=explained(violation)))

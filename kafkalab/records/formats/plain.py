@@ -32,7 +32,7 @@ def _text_of(content: bytes) -> str:
     try:
         return content.decode()
     except UnicodeDecodeError as error:
-        raise FormatError(translatable("Not UTF-8 text at byte {position}.").format(position=error.start)) from None
+        raise FormatError(translatable("Invalid UTF-8 at byte {position}.").format(position=error.start)) from None
 
 
 class TextFormat(Format):

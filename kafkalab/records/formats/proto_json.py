@@ -352,7 +352,7 @@ def _expected_error(path: str, what: str) -> FormatError:
 
 
 def _oneof_error(path: str, first: str, second: str) -> FormatError:
-    text = translatable("{field} can have only one of {first} and {second}.")
+    text = translatable("Only one of {first} and {second} can be set in {field}.")
     return FormatError(text.format(field=brief(path), first=brief(first), second=brief(second)))
 
 
@@ -446,7 +446,7 @@ def _bytes(data: Any, path: str) -> bytes:
             return base64.b64decode(letters + "=" * (-len(letters) % 4), validate=True)
         except ValueError:
             pass
-    raise _expected_error(path, translatable('bytes in base64, like "aGk="'))
+    raise _expected_error(path, translatable('base64-encoded bytes, such as "aGk="'))
 
 
 def _enum(data: Any, field: Any, path: str) -> int:

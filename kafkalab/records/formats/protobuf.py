@@ -130,7 +130,7 @@ class ProtobufSchema(Schema):
         name = message or self.messages[0]
         built = self._pool.new(name) if name in self._indexes else None
         if built is None:
-            raise FormatError(translatable("The schema has no message {name}. Choose the schema again.").format(name=name))
+            raise FormatError(translatable("The schema has no message type named {name}. Choose the schema again.").format(name=name))
         return built
 
     def _type(self, name: str) -> Message | None:

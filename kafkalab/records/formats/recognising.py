@@ -79,7 +79,9 @@ def recognise(content: bytes) -> Decoded:
 def needs_schema_file(frame: Frame) -> str:
     if frame.framing is Framing.CONFLUENT:
         return translatable("This looks like the schema registry wire format. Choose Schema registry or a schema file as the format.")
-    text = translatable("This looks like {framing} data with schema {id}. Choose that schema's file as the format.")
+    text = translatable(
+        "This looks like {framing} data written with schema {id}. To decode it, choose the matching schema file as the format."
+    )
     return text.format(framing=frame.framing.value, id=frame.schema)
 
 

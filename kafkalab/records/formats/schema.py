@@ -100,7 +100,7 @@ def file_bytes(path: Path) -> bytes:
         if not path.is_file():
             raise FormatError(translatable("The file {path} does not exist. Choose the schema again.").format(path=path))
         if path.stat().st_size > SCHEMA_BYTES_MAX:
-            raise FormatError(translatable("{name} is too large to be a schema.").format(name=path.name))
+            raise FormatError(translatable("{name} exceeds the maximum schema size.").format(name=path.name))
         return path.read_bytes()
     except OSError as error:
         raise FormatError(translatable("{name} cannot be read: {reason}").format(name=path.name, reason=error.strerror)) from None

@@ -37,7 +37,10 @@ def compile_expression(field: str) -> Callable[[dict[str, Any]], Any]:
     try:
         if _may_grow(jmespath.compile(quoted).parsed):
             raise ValueError(
-                translatable("It is too complex to evaluate. Remove any list or object constructors, and use at most four function calls.")
+                translatable(
+                    "The expression is too complex to evaluate. Remove any list or object constructors, and use at most four "
+                    "function calls."
+                )
             )
         expression = jmespath.compile(re.sub(rf"{_QUOTED_PARTS}|`([^`]*)`", functions.in_place_of_literal, quoted))
         expression.search({}, options)

@@ -288,5 +288,5 @@ def _regular_expression(expression: str) -> Any:
         message = translatable("Invalid regular expression: {reason}. Use RE2 syntax, which has no lookaround or backreferences.")
         raise FilterError(message.format(reason=error.args[0].decode(errors="replace"))) from None
     if pattern.programsize > PROGRAM_SIZE_MAX:
-        raise FilterError(translatable("The regular expression is too complex. Use fewer repetition operators or smaller repeat counts."))
+        raise FilterError(translatable("The regular expression is too complex. Use fewer quantifiers or smaller repeat counts."))
     return pattern

@@ -105,13 +105,13 @@ class Generator(NamedTuple):
 
 GENERATORS: Final = {
     "seq": Generator("{{seq 1}}", translatable("A counter that starts at the given number"), _sequence),
-    "int": Generator("{{int 1 100}}", translatable("A random whole number"), _integer),
-    "decimal": Generator("{{decimal 0 100 2}}", translatable("A random number with decimal places"), _decimal),
+    "int": Generator("{{int 1 100}}", translatable("A random integer"), _integer),
+    "decimal": Generator("{{decimal 0 100 2}}", translatable("A random decimal number"), _decimal),
     "choice": Generator("{{choice red green blue}}", translatable("A random word from the list"), _choice),
     "cycle": Generator("{{cycle red green blue}}", translatable("Cycles through the listed words"), _cycle),
     "text": Generator("{{text 100}}", translatable("Random letters"), _text),
     "uuid": Generator("{{uuid}}", translatable("A random UUID"), lambda: lambda turn: uuid.uuid4()),
-    "now": Generator("{{now}}", translatable("The time in ISO 8601"), _now),
+    "now": Generator("{{now}}", translatable("The current time in ISO 8601 format"), _now),
     "now_ms": Generator("{{now_ms}}", translatable("Milliseconds since 1970"), lambda: lambda turn: time.time_ns() // 1_000_000),
     "key": Generator("{{key}}", translatable("The record's key"), lambda: lambda turn: turn.key),
 }
@@ -153,7 +153,7 @@ def _compile(name: str, arguments: str, *, is_closed: bool) -> Generate:
             translatable("Unknown generator {name}. Available generators: {names}").format(name=name[:40], names=", ".join(GENERATORS))
         )
     if len(arguments) > ARGUMENTS_LENGTH_MAX:
-        message = translatable("The arguments of the generator {name} may have at most {count} characters.")
+        message = translatable("The arguments to the {name} generator must not exceed {count} characters.")
         raise FormatError(message.format(name=name, count=f"{ARGUMENTS_LENGTH_MAX:,}"))
     words = shlex.shlex(arguments.strip().removeprefix("(").removesuffix(")"), posix=True)
     words.whitespace, words.whitespace_split, words.commenters = " \t\n,", True, ""

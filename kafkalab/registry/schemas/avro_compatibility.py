@@ -120,7 +120,7 @@ class _Checker(ReaderWriterCompatibilityChecker):
             if similar := [branch for branch in reader.schemas if branch.type == writer.type and not _names_differ(branch, writer)]:
                 self.explain(similar[0], writer, path)
             else:
-                text = translatable("The union in {reader} has no branch for the type {written} in {writer}.")
+                text = translatable("The union in {reader} does not include the type {written}, which is used in {writer}.")
                 report(path, "MISSING_UNION_BRANCH", text, written=_label(writer))
         elif reader.type != writer.type:
             report(path, "TYPE_MISMATCH", TYPE_MISMATCH, read=_label(reader), written=_label(writer))

@@ -75,4 +75,4 @@ def _shortened(text: str) -> str:
     return text if len(text) <= _VALUE_CHARACTERS_MAX else text[:_VALUE_CHARACTERS_MAX] + "…"
 
 
-TYPE_MISMATCH: Final = translatable("The type {read} in {reader} cannot read the type {written} in {writer}.")
+TYPE_MISMATCH: Final = translatable("Data written as {written} in {writer} cannot be read as {read} in {reader}.")

@@ -110,7 +110,7 @@ class _Checker:
         elif same_type:
             yield from min(same_type, key=len)
         else:
-            text = translatable("The union in {reader} has no branch for the type {written} in {writer}.")
+            text = translatable("The union in {reader} does not include the type {written}, which is used in {writer}.")
             yield _Problem("", "SUM_TYPE_NARROWED", text, {"written": _label(writer.types)})
 
     def _compare_keywords(self, reader: Node, writer: Node) -> Iterator[_Problem]:

@@ -16,8 +16,8 @@ unseen                acknowledged, but never read                        same a
 failed write read     definitely failed, but was read                     never
 unknown value         was read, but never sent                            never
 reordered             a producer's sends are out of order                 the producer is not idempotent
-poll skip             a reader skipped a record                           the reader subscribes
-backward poll         a reader moved backwards                            the reader subscribes
+poll skip             a reader skipped a record                           the reader is in a consumer group
+backward poll         a reader moved backwards                            the reader is in a consumer group
 lost commit           a group's acknowledged commit is not found          never
 commit of the past    a commit of an earlier generation is accepted,      never
                       or one for a partition of another member

@@ -32,15 +32,14 @@ def truncated_commit(stage: ScenarioStage) -> None:
     pending = stage.send(first, ApiKey.OFFSET_COMMIT, 8, _commit_body(20), 30.0)
     stage.wait(lambda: offsets.end(first) > max(offsets.end(other) for other in {1, 2, 3} - {first}), "only the coordinator has the record")
     stage.tell(
-        translatable("broker {first} is isolated from all other nodes, so it cannot replicate a commit of offset 20").format(first=first)
+        translatable("broker {first} is isolated from all other nodes, so it cannot replicate the commit for offset 20").format(first=first)
     )
     second = offsets.wait_leader(*({1, 2, 3} - {first}))
     for offset in (11, 12, 13):
         _commit(stage, second, offset)
     stage.tell(
         translatable(
-            "broker {second} becomes the coordinator and stores commits of offsets 11 to 13, so its log is now longer than the "
-            "log on broker {first}"
+            "broker {second} becomes the coordinator and commits offsets 11 to 13, so its log is now longer than the log on broker {first}"
         ).format(second=second, first=first)
     )
     stage.heal()
@@ -120,8 +119,8 @@ SCENARIOS: Final = (
         translatable("A group coordinator is isolated during an offset commit, and the commit is later truncated"),
         "KAFKA-20634",
         translatable(
-            "The truncated commit is never acknowledged, even after the log grows past its offset. No acknowledged commit is "
-            "lost when the coordinator changes."
+            "The offset commit that was truncated is never acknowledged, even after new records take its place in the log. No "
+            "acknowledged commit is lost when the coordinator changes."
         ),
         truncated_commit,
         Setup(config={"min.insync.replicas": 2}),

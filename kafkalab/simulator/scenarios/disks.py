@@ -127,8 +127,8 @@ def torn_tail(stage: ScenarioStage) -> None:
     expect(4)
     stage.tell(
         translatable(
-            "the broker recovers its leader epochs and producer state, so it still detects duplicate and out-of-order batches "
-            "and appends the next batch at offset 4"
+            "the broker recovers its leader epochs and producer state: it still detects duplicate and out-of-order batches, and it "
+            "appends the next batch at offset 4"
         )
     )
 
@@ -200,7 +200,7 @@ SCENARIOS: Final = (
     ),
     Scenario(
         "R23",
-        translatable("The last batch of a log is incomplete or corrupt after a crash"),
+        translatable("The last batch in a log is incomplete or corrupt after a crash"),
         "KIP-98, KAFKA-3919",
         translatable(
             "The log is truncated after its last complete batch, and its leader epochs and producer state match the remaining records."

@@ -33,8 +33,8 @@ def last_replica_standing(stage: ScenarioStage) -> None:
     stage.check(written is not None and written.error is Errors.NONE, "a leader accepts records with acks=1")
     stage.tell(
         translatable(
-            "broker 2 stops and becomes an eligible leader replica (ELR), and broker 3 accepts a record with acks=1 while the "
-            "ISR is below min.insync.replicas"
+            "broker 2 stops and becomes an eligible leader replica (ELR); the ISR is now below min.insync.replicas, but broker 3 "
+            "still accepts a record with acks=1"
         )
     )
     stage.power_loss(3)
@@ -99,7 +99,7 @@ def call_me_maybe(stage: ScenarioStage) -> None:
     stage.check(len(lost) == 5, f"the unclean election lost the five records that only broker 1 had, not {len(lost)}")
     stage.look_at(UNSAFE, 0)
     stage.tell(
-        translatable("{unsafe} loses {count} acknowledged records, which is expected with its configs").format(
+        translatable("{unsafe} loses {count} acknowledged records, which is expected with this configuration").format(
             unsafe=unsafe, count=len(lost)
         )
     )
@@ -138,8 +138,8 @@ def unclean_election(stage: ScenarioStage) -> None:
     stage.check(told == (before, 3), f"a consumer that sends its epoch learns that this epoch ended at 3, not {told}")
     stage.tell(
         translatable(
-            "broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE "
-            "(1) or detects the truncation to offset 3"
+            "broker 1 is killed and broker 2 wins an unclean election, so a consumer at offset 6 receives OFFSET_OUT_OF_RANGE (1) or "
+            "detects that the log was truncated to offset 3"
         )
     )
     _expect(stage, put(2, 6, b"g"), Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)
@@ -313,7 +313,8 @@ SCENARIOS: Final = (
         translatable("The leader is paused for longer than its session timeout, then resumes"),
         "KIP-631, KAFKA-2357",
         translatable(
-            "The old leader acknowledges nothing, reports that it is no longer the leader, and becomes a follower. No offset is used twice."
+            "The old leader does not acknowledge any writes. It reports that it is no longer the leader and becomes a follower. No "
+            "offset is used twice."
         ),
         paused_leader,
     ),

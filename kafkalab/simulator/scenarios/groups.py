@@ -213,8 +213,7 @@ def _migrate(stage: ScenarioStage, member: _Member) -> None:
     _expect_type(stage, "consumer")
     stage.tell(
         translatable(
-            "a member that uses the classic protocol joins the consumer group and is assigned a partition after the second "
-            "member has revoked it"
+            "a member joins the consumer group using the classic protocol and is assigned a partition once the second member releases it"
         )
     )
 
@@ -291,7 +290,7 @@ def _expect(stage: ScenarioStage, error: Errors, expected: Errors, what: str) ->
 SCENARIOS: Final = (
     Scenario(
         "R20",
-        translatable("A consumer returns after its session has expired, and the group changes its protocol twice"),
+        translatable("A consumer reconnects after its session expires, and the group switches protocols twice"),
         "KIP-848",
         translatable("Each partition has one owner at a time. A removed member cannot commit until it rejoins."),
         changing_members,

@@ -53,7 +53,7 @@ def minority_and_snapshots(stage: ScenarioStage) -> None:
     stage.check(stage.topic_id(LONELY) is None, f"topic {LONELY} does not exist")
     stage.check(stage.topic_id(AGREED) is not None, f"topic {AGREED} exists")
     stage.tell(
-        translatable("controller {old} reconnects, and topic {topic} does not exist (result of the request to create it: {answer})").format(
+        translatable("controller {old} reconnects, and topic {topic} was never created (CreateTopics result: {answer})").format(
             old=old, topic=LONELY, answer=NO_RESPONSE if answer is None else answer.name
         )
     )
@@ -161,7 +161,7 @@ def _log_end(stage: ScenarioStage, node_id: int) -> int:
 SCENARIOS: Final = (
     Scenario(
         "R24",
-        translatable("A quorum minority is isolated, all controllers restart, and one controller falls far behind"),
+        translatable("A minority of the controllers is isolated, all controllers restart, and one controller falls far behind"),
         "KIP-595, KIP-630",
         translatable(
             "A minority cannot commit changes, committed metadata survives a crash of all controllers, and a lagging controller catches up "

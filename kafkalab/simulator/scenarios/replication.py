@@ -48,11 +48,7 @@ def follower_restarts_behind_the_high_watermark(stage: ScenarioStage) -> None:
     stage.wait(lambda: partition.end(2) == 4, "the follower has the record")
     stage.check(partition.high_watermark(2) == 3, "the follower does not know yet that the record is committed")
     stage.kill(2)
-    stage.tell(
-        translatable(
-            "the record at offset 3 is acknowledged, and broker 2 is killed while its log end offset is 4 but its high watermark is still 3"
-        )
-    )
+    stage.tell(translatable("offset 3 is acknowledged, and broker 2 is killed with a log end offset of 4 and a stale high watermark of 3"))
     stage.heal()
     stage.cut(1, 2)
     stage.restart(2)
@@ -158,7 +154,7 @@ def stale_and_future_epochs(stage: ScenarioStage) -> None:
     diverging = None if part is None or part.error_code else (part.diverging_epoch.epoch, part.diverging_epoch.end_offset)
     stage.check(diverging == (before, 3), f"a consumer with records 3 and 4 of epoch {before} gets ({before}, 3), not {diverging}")
     stage.tell(
-        translatable("a consumer that has read up to offset 5 in leader epoch {before} is told that this epoch ended at offset 3").format(
+        translatable("a consumer that has read up to offset 5 in leader epoch {before} learns that the epoch ended at offset 3").format(
             before=before
         )
     )
@@ -203,8 +199,7 @@ def elections_without_data(stage: ScenarioStage) -> None:
     check_epochs()
     stage.tell(
         translatable(
-            "a lookup of a leader epoch without records returns epoch {first} and end offset 2, even after broker {leader} "
-            "appends new records"
+            "looking up an empty leader epoch returns epoch {first} and end offset 2, even after broker {leader} appends new records"
         ).format(first=first, leader=leader)
     )
     stage.restart(1)
@@ -251,8 +246,8 @@ def diverging_fetch_moves_nothing(stage: ScenarioStage) -> None:
     stage.check(partition.isr == {1, 2}, "a fetch with a diverging epoch does not change the ISR")
     stage.tell(
         translatable(
-            "broker 1 sends a fetch (offset 7, epoch {before}) that does not match the leader's log, so the leader tells it to truncate to "
-            "offset 2 and keeps the high watermark at 5"
+            "broker 1's fetch (offset 7, epoch {before}) shows that its log has diverged, so the leader tells it to truncate to "
+            "offset 2; the high watermark stays at 5"
         ).format(before=before)
     )
     stage.resume(1)
@@ -420,13 +415,14 @@ SCENARIOS: Final = (
         translatable("Requests with stale and future leader epochs"),
         "KIP-320",
         translatable(
-            "Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers learn their leader epoch's end offset."
+            "Requests fail with FENCED_LEADER_EPOCH (74) or UNKNOWN_LEADER_EPOCH (75), and consumers can look up the offset where "
+            "their leader epoch ended."
         ),
         stale_and_future_epochs,
     ),
     Scenario(
         "R5",
-        translatable("Several elections without any writes"),
+        translatable("Multiple elections with no writes in between"),
         "KAFKA-10706",
         translatable("Leader epochs without records do not block followers, and all replicas end up with identical logs."),
         elections_without_data,
@@ -435,7 +431,7 @@ SCENARIOS: Final = (
         "R6",
         translatable("A follower fetches after its log has diverged from the leader's"),
         "KAFKA-13141, KIP-595",
-        translatable("The follower is told where to truncate. The leader changes neither the follower's state nor the high watermark."),
+        translatable("The leader tells the follower where to truncate, without updating the follower's state or the high watermark."),
         diverging_fetch_moves_nothing,
         Setup(brokers=2, config={"broker.session.timeout.ms": 15_000, "replica.lag.time.max.ms": 15_000}),
     ),
@@ -443,7 +439,7 @@ SCENARIOS: Final = (
         "R7",
         translatable("A follower stops fetching while a single acks=all write is pending"),
         "KAFKA-13091",
-        translatable("When the controller has accepted the smaller ISR, the high watermark advances and the producer gets its response."),
+        translatable("Once the controller accepts the smaller ISR, the high watermark advances and the producer receives a response."),
         shrink_commits,
         PAIR,
     ),

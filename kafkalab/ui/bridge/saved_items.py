@@ -102,7 +102,7 @@ class SavedItems(QObject):
         except OSError as error:
             raise _FileAccessError(error.strerror) from error
         except json.JSONDecodeError as error:
-            raise _FileAccessError(tr("line {line} is invalid; fix or move the file").format(line=error.lineno)) from error
+            raise _FileAccessError(tr("line {line} is invalid; fix the file or move it elsewhere").format(line=error.lineno)) from error
         except (ValueError, RecursionError):
             data = None
         version, items = (data.get("version"), data.get("items")) if isinstance(data, dict) else (None, None)

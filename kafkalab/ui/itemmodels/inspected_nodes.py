@@ -74,9 +74,10 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
         stale_leads = model.stale_leads(node.node_id)
         if stale_leads:
             tip = tr(
-                "the broker is isolated and has not detected that it lost leadership, so it still serves clients that have stale metadata"
+                "the broker is isolated and has not detected that it lost leadership, so clients with stale metadata can still use it"
+                " as the leader"
             )
-            facts.append(Fact(tr("stale leader of"), trn("{n} partition", "{n} partitions", stale_leads), Tone.WARN, tip=tip))
+            facts.append(Fact(tr("stale leader for"), trn("{n} partition", "{n} partitions", stale_leads), Tone.WARN, tip=tip))
         if node.rack:
             facts.append(Fact(tr("rack"), node.rack))
         held = [partition.replicas[node.node_id] for partition in model.hosted_partitions(node.node_id)]
@@ -85,7 +86,7 @@ def inspect_node(model: ClusterModel, node: Node, now_ms: float) -> Inspection:
             size = trn("{n} segment", "{n} segments", sum(replica.segments for replica in held)) + f" · {size}"
         facts.append(Fact(tr("data"), UNKNOWN if any(replica.size_bytes < 0 for replica in held) else size))
     if model.attachment is not None:
-        facts.append(Fact(tr("traffic"), UNKNOWN, tip=tr("Node traffic is not available for attached clusters.")))
+        facts.append(Fact(tr("traffic"), UNKNOWN, tip=tr("Node traffic metrics are not available for attached clusters.")))
         return shown
     shown.more_title = tr("Traffic")
     if node.is_broker:

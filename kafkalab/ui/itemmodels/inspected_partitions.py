@@ -114,7 +114,12 @@ def inspect_partition(model: ClusterModel, topic: Topic, partition: Partition, n
             facts.append(Fact(name, tr("starting"), Tone.ACCENT, link))
         elif replica.role is ReplicaRole.OFFLINE:
             facts.append(
-                Fact(name, tr("offline at {offset}").format(offset=end) if replica.log_end_offset >= 0 else tr("offline"), Tone.ERROR, link)
+                Fact(
+                    name,
+                    tr("offline at offset {offset}").format(offset=end) if replica.log_end_offset >= 0 else tr("offline"),
+                    Tone.ERROR,
+                    link,
+                )
             )
         elif replica.role is ReplicaRole.BEHIND:
             facts.append(Fact(name, end + _lag_text(partition, replica), Tone.WARN, link))

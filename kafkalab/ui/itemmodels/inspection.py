@@ -98,11 +98,7 @@ def _cluster(model: ClusterModel) -> Inspection:
     shown.more = [
         Fact(
             and_list(party_name(end, model.node_name) for end in (fault.a, fault.b)),
-            fault.words(model.node_name)
-            if fault.is_alike
-            else tr("one way")
-            if None in (fault.forth, fault.back)
-            else tr("differs by direction"),
+            fault.words(model.node_name) if fault.is_alike else tr("one way") if None in (fault.forth, fault.back) else tr("asymmetric"),
             Tone.ERROR if fault.is_cut else Tone.WARN,
             fault.link,
             tip=fault.words(model.node_name),

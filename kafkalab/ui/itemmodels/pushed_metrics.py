@@ -51,7 +51,7 @@ def _fact(metric: ClientMetric) -> Fact:
     if metric.is_delta:
         value, tip = (
             f"{'+' if metric.value >= 0 else ''}{value}",
-            tr("{metric}: change since the previous report from the client").format(metric=tip),
+            tr("{metric}: change since the client's previous report").format(metric=tip),
         )
     return Fact(f"{name} · {labels}" if labels else name, value, tip=tip)
 

@@ -182,7 +182,7 @@ def _with_faults(cluster: ClusterModel, face: Face, node: Node) -> Face:
     # When a node is isolated, every other node also has one cut link. Highlight only the isolated node.
     isolated = 2 * cuts > len(cluster.nodes) - 1
     tone = Tone.WARN if face.tone is Tone.TEXT and isolated else face.tone
-    return replace(face, remark=_joined(face.remark, trn("{n} cut", "{n} cuts", cuts)), tone=tone)
+    return replace(face, remark=_joined(face.remark, trn("{n} link cut", "{n} links cut", cuts)), tone=tone)
 
 
 def _joined(*parts: str) -> str:
@@ -208,8 +208,8 @@ def partition_face(partition: Partition, no_leader: Sign) -> Face:
     """Describe a partition by its leader."""
     name, leader = str(partition.topic_partition), partition.serving_leader
     lists = (
-        (tr("in sync {brokers}"), partition.isr),
-        (tr("eligible to lead {brokers}"), partition.elr),
+        (tr("in sync: {brokers}"), partition.isr),
+        (tr("eligible leaders: {brokers}"), partition.elr),
         (tr("adding {brokers}"), partition.adding),
         (tr("removing {brokers}"), partition.removing),
         (tr("acks=all writes would wait for {brokers} (in the ISR but not responding)"), partition.silent),

@@ -86,7 +86,11 @@ def _with_fix_hint(way: WayIn, has_options: bool) -> WayIn:
         return way
     if has_options:
         return WayIn(way.origin, "", tr("{note} To allow these clients, start KafkaLab with:").format(note=way.note), way.command)
-    return WayIn(way.origin, "", tr("{note} Add a listener for these clients to listeners and advertised.listeners.").format(note=way.note))
+    return WayIn(
+        way.origin,
+        "",
+        tr("{note} To allow these clients, add an entry to the listeners and advertised.listeners configs.").format(note=way.note),
+    )
 
 
 def _open(listeners: Sequence[ListenerReach]) -> ListenerReach | None:

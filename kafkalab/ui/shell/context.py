@@ -305,7 +305,7 @@ class WindowContext(QObject):
     def show_moment(self, at_ms: float) -> None:
         """Rewind to just after the event with this timestamp. If that time is outside the recording, show a message instead."""
         if not self.player.show_event(at_ms):
-            self.tell(tr("{time} is not in the recording.").format(time=format_clock_second(at_ms)))
+            self.tell(tr("{time} is outside the recording's time range.").format(time=format_clock_second(at_ms)))
 
     def diagnose(self, link: Link) -> Diagnosis | None:
         """The combined diagnoses that features report for a link's target."""
@@ -326,7 +326,7 @@ class WindowContext(QObject):
         are not hidden.
         """
         return (
-            tr("Diagnostic messages are hidden during a mystery exercise. Click “Show diagnostics” to reveal them.")
+            tr("Diagnostic messages are hidden during a mystery lesson. Click “Show diagnostics” to reveal them.")
             if self.hides_diagnoses
             else ""
         )

@@ -111,7 +111,7 @@ class RegistryDialog(_SchemaDialog):
         self.user = QLineEdit(known.user, placeholderText=tr("For basic authentication"))
         self.password = QLineEdit(known.password, placeholderText=tr("Kept until the window closes"), echoMode=QLineEdit.EchoMode.Password)
         subject = "" if choice.kind is FormatKind.AUTO else choice.subject
-        self.subject = QLineEdit(subject, placeholderText=tr("Used to write records (latest version)"))
+        self.subject = QLineEdit(subject, placeholderText=tr("Its latest version is used to write records"))
         rows = (
             (tr("Address"), self.url),
             (tr("User"), self.user),
@@ -176,7 +176,7 @@ class RegistryDialog(_SchemaDialog):
         if choice.subject:
             self._check.run(lambda job: _loaded(choice), self._show, self.say_failure)
         elif self._needs_subject:
-            self.say(tr("Connected. Enter the subject to use for writing records."))
+            self.say(tr("Connected. Enter the subject to use when writing records."))
             self.subject.setFocus()
         else:
             self._set_choice(choice)

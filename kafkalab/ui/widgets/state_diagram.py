@@ -89,7 +89,9 @@ class StateDiagram(QWidget):
         """Highlight a state."""
         if state != self._state or not self.accessibleName():
             self._state = state
-            self.setAccessibleName(tr("State diagram: now {state}").format(state=state_label(state)) if state else tr("State diagram"))
+            self.setAccessibleName(
+                tr("State diagram (current state: {state})").format(state=state_label(state)) if state else tr("State diagram")
+            )
             self.update()
 
     def state(self) -> str:

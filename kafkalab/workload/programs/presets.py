@@ -92,8 +92,8 @@ PRESETS: Final = {
     "keys": ProgramPreset(
         translatable("Partitioning by key"),
         translatable(
-            "A producer always sends a key to the same partition. These two producers use different hash functions, so they pick "
-            "different partitions."
+            "A producer always sends records with the same key to the same partition. These two producers use different hash "
+            "functions, so they pick different partitions for the same key."
         ),
         (
             ProgramSpec("keys-murmur2", "producer", "demo-keys", {"rate": "6"}),
@@ -101,10 +101,10 @@ PRESETS: Final = {
         ),
     ),
     "sticky": ProgramPreset(
-        translatable("Sticky batches"),
+        translatable("Sticky partitioning"),
         translatable(
-            "Two producers send records without keys. The “sticky” producer fills one partition's batch at a time, while the "
-            "“scattered” producer spreads records over many smaller batches."
+            "Two producers send records without keys. The “sticky” producer fills a batch for one partition before moving to another."
+            " The “scattered” producer spreads its records across partitions in many smaller batches."
         ),
         (
             ProgramSpec("sticky", "producer", "demo-sticky", {**_KEYLESS, "sticky.partitioning.linger.ms": "500"}),

@@ -75,7 +75,7 @@ _RECORDS: Final = (
     ProgramSetting(
         "value_bytes",
         "100",
-        translatable("The size to which each value is padded. Values are JSON objects that contain the record's sequence number."),
+        translatable("Each value is padded to this size. Values are JSON objects that contain the record's sequence number."),
         bounds=(40, 10_000_000),
         label=translatable("Bytes per value"),
     ),
@@ -108,13 +108,15 @@ _PARTITIONING: Final = (
     ProgramSetting(
         "sticky.partitioning.linger.ms",
         "10",
-        translatable("How long records without a key stick to one partition (0 = a random partition for each record)."),
+        translatable(
+            "How long the producer keeps sending records without a key to the same partition (0 = a random partition for each record)."
+        ),
         bounds=(0, 900_000),
     ),
 )
 _BATCHING: Final = (
     ProgramSetting("batch.size", "16384", translatable("A batch is sent when it reaches this size in bytes."), bounds=(1, INT_MAX)),
-    ProgramSetting("linger.ms", "5", translatable("A batch that is not full is sent after this time."), bounds=(0, 900_000)),
+    ProgramSetting("linger.ms", "5", translatable("How long to wait for a batch to fill up before sending it."), bounds=(0, 900_000)),
     ProgramSetting(
         "compression.type",
         "none",
@@ -153,7 +155,10 @@ _DELIVERY: Final = (
     ),
     ProgramSetting("max.in.flight", "5", translatable("Maximum number of in-flight requests per connection."), bounds=(1, 1_000_000)),
     ProgramSetting(
-        "delivery.timeout.ms", "120000", translatable("A record fails if it is not acknowledged within this time."), bounds=(1, INT_MAX)
+        "delivery.timeout.ms",
+        "120000",
+        translatable("A send fails if the record is not acknowledged within this time."),
+        bounds=(1, INT_MAX),
     ),
 )
 _CONNECTING: Final = (
@@ -182,7 +187,7 @@ _TRANSACTIONS: Final = (
     ProgramSetting(
         "transaction_end",
         "commit",
-        translatable("With “never”, the first transaction stays open even after the client stops."),
+        translatable("If set to “never”, the first transaction stays open even after the client stops."),
         ("commit", "abort", "never"),
         label=translatable("Transaction outcome"),
         when=_unless("transaction_records", "0"),
@@ -210,8 +215,8 @@ _GROUP: Final = (
         "group.protocol",
         "classic",
         translatable(
-            "With “classic”, a member assigns the partitions. With “consumer”, the coordinator assigns them (KIP-848). With "
-            "“share”, members consume individual records, like a queue (KIP-932)."
+            "With “classic”, the group leader assigns the partitions. With “consumer”, the coordinator assigns them (KIP-848). With "
+            "“share”, members consume individual records, as in a queue (KIP-932)."
         ),
         ("classic", "consumer", "share"),
     ),
@@ -295,7 +300,7 @@ _ACKNOWLEDGING: Final = (
     ProgramSetting(
         "renews_locks",
         "false",
-        translatable("The consumer renews its locks between records once half of the lock duration has passed."),
+        translatable("When about half of the lock duration has passed, the consumer renews its locks before processing the next record."),
         _FLAG,
         label=translatable("Renew locks"),
         when=_with("group.protocol", "share"),
@@ -317,19 +322,19 @@ _FETCHING: Final = _not_shared(
     ProgramSetting(
         "fetch.max.bytes",
         "52428800",
-        translatable("The maximum size of one response in bytes. The first batch is returned even if it is larger."),
+        translatable("The maximum size of a fetch response in bytes. The first batch is returned even if it exceeds this limit."),
         bounds=(1_000, 1_000_000_000),
     ),
     ProgramSetting(
         "max.partition.fetch.bytes",
         "1048576",
-        translatable("The maximum number of bytes from one partition in one response."),
+        translatable("The maximum number of bytes per partition in a fetch response."),
         bounds=(1, 1_000_000_000),
     ),
     ProgramSetting(
         "queued.max.messages.kbytes",
         "65536",
-        translatable("Fetching pauses while this many KiB are waiting to be processed."),
+        translatable("Fetching pauses when the amount of unprocessed data reaches this size, in KiB."),
         bounds=(1, 1_048_576),
     ),
 )
@@ -361,7 +366,7 @@ _OFFSETS: Final = _not_shared(
         "copy_to",
         "",
         translatable("Optional. Each record is written to this topic before its offset is committed (at-least-once)."),
-        label=translatable("Copy to topic"),
+        label=translatable("Output topic"),
         is_optional=True,
     ),
     ProgramSetting(

@@ -128,9 +128,9 @@ class ProgramSpec:
         if self.text("copy_to") and self.text("enable.auto.commit") == "true":
             yield (
                 "enable.auto.commit",
-                translatable("Auto-commit must be disabled so that an offset is not committed before its record has been copied."),
+                translatable("Disable auto-commit. Otherwise, offsets could be committed before the records are copied."),
             )
 
     def _below(self, name: str, limit: str) -> Iterator[tuple[str, str]]:
         if self.number(name) >= self.number(limit):
-            yield name, translatable("Enter a value below {setting}, which is {value}.").format(setting=limit, value=self.text(limit))
+            yield name, translatable("Enter a value less than {setting} (currently {value}).").format(setting=limit, value=self.text(limit))

@@ -327,7 +327,7 @@ def test_a_backward_commit_is_a_finding_for_members_but_not_for_tools(lab: Lab, 
     assert not lab.findings()
     consumer.commit(messages[1], asynchronous=False)
     (finding,) = lab.findings()
-    assert finding.kind == "commits-backwards" and f"of group {topic} for {topic}-0 back from 4 to 2" in finding.text
+    assert finding.kind == "commits-backwards" and f"for {topic}-0 in group {topic} back from 4 to 2" in finding.text
     assert [row.api for row in lab.requests_of(finding)] == ["OffsetCommit", "OffsetCommit"]
 
 

@@ -191,7 +191,7 @@ def test_timestamps_in_seconds(lab: Lab, topic: str) -> None:
         producer.send(topic, b"reading", timestamp_ms=1_700_000_000).get(WAIT_S)
     (finding,) = lab.findings()
     assert (
-        "interprets as 1970-01-20. The value is probably in seconds and means 2023-11-14" in finding.text
+        "interprets as 1970-01-20. The timestamp is probably in seconds and was meant to be 2023-11-14" in finding.text
         and finding.setting == "timestamp_ms"
     )
 

@@ -90,7 +90,7 @@ def test_a_correct_application_has_a_summary_and_no_findings(lab, patients, topi
     summary = final_summary(patients)
     assert summary.lines[:-1] == (
         f"group {topic}: joined, then left",
-        f"{topic}-0: fetched 0-4, committed 5",
+        f"{topic}-0: fetched offsets 0-4, committed 5",
         f"records sent to {topic}: 5 acknowledged",
     )
     assert summary.milestones == ("connected", "joined", "assigned", "fetched", "committed", "sent", "acknowledged")
@@ -109,7 +109,10 @@ def test_partitions_are_listed_only_if_they_are_behind(lab, patients, topic):
     patients.write(3, partition=0)
     patients.write(4, partition=1)
     consume(patients, 7).commit(offsets=[TopicPartition(topic, index, 3) for index in (0, 1)], asynchronous=False)
-    assert final_summary(patients).lines[1:3] == (f"{topic}: fetched 7 records, lag 1", "  partition 1: fetched 0-3, committed 3, lag 1")
+    assert final_summary(patients).lines[1:3] == (
+        f"{topic}: fetched 7 records, lag 1",
+        "  partition 1: fetched offsets 0-3, committed 3, lag 1",
+    )
 
 
 def test_a_retry_loop_is_one_finding_that_describes_the_record(patients, topic, monkeypatch):
@@ -143,7 +146,7 @@ def test_a_manually_assigned_consumer_gets_its_group_when_it_commits(lab, patien
     with Consumer({"bootstrap.servers": lab.bootstrap_servers, "group.id": topic, "enable.auto.commit": False}) as consumer:
         consumer.assign([TopicPartition(topic, 0, 1)])
         assert len(consumer.consume(4, WAIT_S)) == 4
-        assert lab.applications()[0].lines[0] == f"{topic}-0: fetched 1-4"
+        assert lab.applications()[0].lines[0] == f"{topic}-0: fetched offsets 1-4"
         consumer.commit(asynchronous=False)
     assert [(reads.group, reads.records) for reads in final_summary(patients).reads] == [(topic, 4)]
 
@@ -282,7 +285,7 @@ def test_a_crash_after_the_first_batch_is_not_blamed_on_commits(lab, patients, t
     write(patients, ORDERS[:1])
     config = {"group.id": topic, "auto.offset.reset": "earliest", "enable.auto.commit": False}
     run_and_crash(lab, topic, f"c = Consumer(config | {config}); c.subscribe([topic]); c.consume(1)")
-    assert f"right after it received offset 0 of {topic}-0" in patients.found("quits-after-batch").text
+    assert f"right after it received the record at offset 0 of {topic}-0" in patients.found("quits-after-batch").text
     assert patients.kinds() == {"quits-after-batch"}
 
 

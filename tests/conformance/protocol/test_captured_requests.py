@@ -418,7 +418,7 @@ def test_an_argument_of_the_wrong_type_is_named(lab: Lab, tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("producer_id", "words"), [(7, "ok, duplicate of offset 0 (not appended again)"), (-1, "ok, offset 1: a duplicate of 0")]
+    ("producer_id", "words"), [(7, "ok, duplicate of offset 0 (not appended again)"), (-1, "ok, offset 1 (duplicate of offset 0)")]
 )
 def test_a_retry_says_whether_it_was_appended_again(lab: Lab, wire: Wire, topic: str, producer_id: int, words: str) -> None:
     request = produce(topic, b"order")

@@ -327,7 +327,7 @@ def test_a_held_request_is_listed_edited_and_released(lab: Lab, client: RawClien
         held = lab.wait_until_held()
         assert (held.api, held.client_id, held.subject, held.gives_up_ms - held.since_ms) == ("Produce", "raw-client", f"{topic}-0", 7_000)
         assert produce(client, topic) == {0: 0}
-        with pytest.raises(RuleRejected, match=r"acks must be from -1 to 1, not 70000\. The closest valid value is 1"):
+        with pytest.raises(RuleRejected, match=r"acks must be between -1 and 1, but got 70000\. The closest valid value is 1"):
             lab.release(held.id, {"acks": 70_000})
         assert lab.held() == [held]
         lab.release(held.id, {"index": "1", "value": "edited"})
@@ -383,7 +383,7 @@ def test_a_catch_all_rule_skips_internal_and_inter_node_requests(lab: Lab, topic
     assert rule.hits == 0
     with pytest.raises(HostError, match="No request was held"):
         lab.wait_until_held(timeout=0)
-    with pytest.raises(HostError, match="was triggered 0 of the expected 1 times"):
+    with pytest.raises(HostError, match="expected hits: 1, actual hits: 0"):
         rule.wait(timeout=0)
 
 

@@ -39,7 +39,7 @@ def test_a_broker_that_does_not_know_a_new_topic_is_not_drawn_as_its_leader() ->
     partition = model.partition("invoices", 1)
     assert (partition.leader, partition.serving_leader, model.nodes[2].leads) == (2, -1, leads)
     assert ReplicaRole.LEADER not in {replica.role for replica in partition.replicas.values()}
-    assert model.health.text == "Degraded · 1 partition awaiting its leader"
+    assert model.health.text == "Degraded · 1 partition waiting for its leader"
     assert (
         model.notice.text == "Broker 2 was elected leader but has not started serving requests yet. Writes to its partitions are blocked."
     )

@@ -71,4 +71,4 @@ def test_other_machines_cannot_use_an_advertised_localhost() -> None:
 def test_with_several_listeners_the_remedy_is_in_the_settings() -> None:
     second = ListenerReach("INSIDE", "localhost", "127.0.0.1:29092", is_wide=False, serves_this_machine=True)
     for way in ways(USUAL, second)[1:]:
-        assert way.command == "" and way.note.endswith("Add a listener for these clients to listeners and advertised.listeners.")
+        assert way.command == "" and way.note.endswith("add an entry to the listeners and advertised.listeners configs.")

@@ -164,10 +164,10 @@ def test_resets_and_changed_settings_are_rows(model: ClusterModel) -> None:
     ]
     model.apply(events, {}, 0, 10)
     assert [(row.headline, row.link) for row in model.timeline] == [
-        ("offsets of group billing reset", Link.group("billing")),
-        ("offsets of group billing deleted", Link.group("billing")),
-        ("configs of topic orders changed", Link.topic("orders")),
-        ("configs of broker 2 changed", Link.node(2)),
+        ("offsets reset for group billing", Link.group("billing")),
+        ("offsets deleted for group billing", Link.group("billing")),
+        ("configs changed for topic orders", Link.topic("orders")),
+        ("configs changed for broker 2", Link.node(2)),
         ("cluster-wide broker configs changed", Link.cluster()),
     ]
     details = [row.detail for row in model.timeline]

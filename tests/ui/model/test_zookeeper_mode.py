@@ -67,7 +67,7 @@ def test_a_dead_controller_holds_its_znode_until_the_session_expires(model: Clus
     ]
     to_the_winner = [
         "broker 1 killed",
-        "the ZooKeeper session of broker 1 expired",
+        "the ZooKeeper session for broker 1 expired",
         "the /controller znode no longer exists",
         "broker 2 is the controller, epoch 2",
     ]
@@ -112,7 +112,7 @@ def test_a_broker_that_is_isolated_from_zookeeper_alone(model: ClusterModel, clu
     assert model.health.text == "Degraded · broker 2 has no session"
     assert why(model, Link.node(2))[:2] == [
         "broker 2 is isolated from ZooKeeper 201, 202, 203",
-        "the ZooKeeper session of broker 2 expired",
+        "the ZooKeeper session for broker 2 expired",
     ]
 
 

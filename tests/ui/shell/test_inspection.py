@@ -34,7 +34,7 @@ def test_the_inspector_shows_a_stale_leader(model: ClusterModel, healthy: Sample
     broker = inspect(model, Link.node(1), model.now_ms)
     assert broker is not None
     assert _value(broker, "leads").startswith("0 of ")
-    assert _value(broker, "stale leader of") == f"{led} partitions"
+    assert _value(broker, "stale leader for") == f"{led} partitions"
     # The old leader has records that its successor never received.
     partition.replicas[1].log_end_offset, partition.replicas[1].lag = partition.log_end_offset + 28, 0
     said = inspect(model, partition.link, model.now_ms)

@@ -24,7 +24,7 @@ def tell(model: ClusterModel, partition: int, node_id: int, segments: tuple[lv.S
 
 
 def test_segment_states_cover_active_closed_and_compaction_phases() -> None:
-    assert [segment_state(segment, 5_000) for segment in ALL] == ["compacted", "partly compacted", "to be compacted", "active"]
+    assert [segment_state(segment, 5_000) for segment in ALL] == ["compacted", "partially compacted", "to be compacted", "active"]
     assert [segment_state(segment, -1) for segment in ALL] == ["closed", "closed", "closed", "active"]
 
 

@@ -99,7 +99,7 @@ def test_a_consumer_group_shows_its_target_beside_its_current_assignment(
     view.show()
     selection.select(Link.group("billing"))
     selection.select(Link.group("readers"))
-    assert view.diagram is not None and view.diagram.accessibleName() == "State diagram: now Reconciling"
+    assert view.diagram is not None and view.diagram.accessibleName() == "State diagram (current state: Reconciling)"
     assert view.matrix.accessibleDescription() == (
         "one: orders-0, orders-1; revoking orders-1; two: waiting, no partition assigned; waiting for orders-1"
     )
@@ -128,7 +128,7 @@ def test_the_state_diagram_matches_the_coordinator_transition_table(qtbot: QtBot
     diagram.resize(800, diagram.height())
     assert set(diagram.boxes()) == set(table)
     diagram.set_state("Stable")
-    assert diagram.accessibleName() == "State diagram: now Stable"
+    assert diagram.accessibleName() == "State diagram (current state: Stable)"
     assert DARK.accent in _colours(diagram)
     assert spaced("PreparingRebalance") == "Preparing rebalance"
 

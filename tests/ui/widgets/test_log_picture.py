@@ -111,7 +111,7 @@ def test_a_compacted_segment_lacks_the_share_that_was_removed(picture: LogPictur
     picture.follow(Fit.WHOLE)
     upper = [colour_at(picture, point_of(picture, offset) - QPoint(0, 6)) for offset in (4_000, 9_000)]
     assert (*upper, colour_at(picture, point_of(picture, 4_000) + QPoint(0, 6))) == (DARK.panel, "#0072b2", "#0072b2")
-    assert "active segment from 8,000" in picture.tip_at(QPointF(point_of(picture, 9_000)))
+    assert "active segment at offset 8,000" in picture.tip_at(QPointF(point_of(picture, 9_000)))
     assert picture.tip_at(QPointF(1, 1)) == ""
 
 

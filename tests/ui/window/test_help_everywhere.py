@@ -111,7 +111,7 @@ def test_the_palette_finds_concepts_after_resources(window: MainWindow) -> None:
     assert first("broker")[1] != "concept" and first("principal") == ("Principal", "concept")
     QTest.keyClick(palette.field, Qt.Key.Key_Return)
     card.close_if_left()
-    assert card.isVisible() and window.focusWidget() is card and card.link.text() == "More in the manual"
+    assert card.isVisible() and window.focusWidget() is card and card.link.text() == "Read more in the manual"
     QTest.keyClick(card, Qt.Key.Key_Return)
     manual = window.findChild(ManualDialog)
     assert not card.isVisible() and manual is not None and manual.browser.source().fileName() == "authentication.md"

@@ -455,7 +455,7 @@ def test_each_client_location_has_an_address_or_setup_instructions(qtbot: QtBot,
 
 
 def test_the_bar_says_that_other_machines_can_connect(host: NotingHost, window: MainWindow) -> None:
-    said = next(label for label in window.top_bar.findChildren(QLabel) if label.text() == "▲ open to other machines")
+    said = next(label for label in window.top_bar.findChildren(QLabel) if label.text() == "▲ open to the network")
     assert not said.isVisible()
     host.reach = (replace(host.reach[0], host="0.0.0.0", is_wide=True),)
     window.refresh()

@@ -136,7 +136,7 @@ def test_commands_are_off_in_the_past_and_say_why(qtbot: QtBot, scene: Scene) ->
     window.stage.show_page(CLUSTER, "acls")
     assert "Live data" in window.past_bar.sentence.whole_text()
     window.context.show_moment(scene.killed_ms - 60_000)
-    assert "not in the recording" in window.stage.banner.text() and scene.player.at_ms == scene.killed_ms
+    assert "outside the recording" in window.stage.banner.text() and scene.player.at_ms == scene.killed_ms
 
 
 @pytest.mark.parametrize("link", [Link.topic("orders"), Link.cluster()])

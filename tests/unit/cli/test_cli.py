@@ -27,7 +27,7 @@ def python(*arguments: str) -> subprocess.CompletedProcess[str]:
         ({"config": ("num.partitions=many",)}, "many"),
         ({"brokers": 0}, "The number of brokers must be from 1 to 99, not 0."),
         ({"log_dirs": 17}, "The number of log directories must be from 1 to 16, not 17."),
-        ({"port": 65_534}, "The port cannot be 65534. With 3 brokers, use a port up to 65533, or 0 to pick free ports."),
+        ({"port": 65_534}, "The port cannot be 65534. With 3 brokers, the highest allowed value is 65533. Use 0 to pick free ports."),
         ({"isolation": "fibre"}, "The isolation mode must be 'thread' or 'process', not 'fibre'."),
     ],
 )

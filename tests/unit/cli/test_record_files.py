@@ -151,7 +151,7 @@ def test_a_misspelled_text_column_raises_a_warning(tmp_path):
     (tmp_path / "a.csv").write_text(",id,zip\n0,1,80331\n")
     refused = run("import a.csv --dry-run --text-columns zpi,id")
     assert (refused.exit_code, printed(refused)) == (1, [])
-    assert "text columns were not found in the table: zpi." in refused.output
+    assert "text columns, but are not in the table: zpi." in refused.output
     assert printed(run("import a.csv --dry-run --text-columns zip,column_1,"))[0]["value"] == '{"column_1":"0","id":1,"zip":"80331"}'
 
 

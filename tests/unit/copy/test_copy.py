@@ -91,7 +91,7 @@ def test_records_settings_and_offsets_arrive_and_the_source_is_only_read(pair):
 
     count = sum(map(len, sent))
     assert (report.problems, report.arrived, report.equal) == ([], {"mixed": count}, {"mixed": count})
-    assert report.notes == [f"mixed: skipped records from aborted transactions: {600 - count}"]
+    assert report.notes == [f"mixed: records skipped because their transactions were aborted: {600 - count}"]
     assert contents(read_topic(pair.target.bootstrap_servers, "mixed", isolation="read_uncommitted")) == contents(sent)
     for group, offset in asked.items():
         assert committed_offsets(pair.there, group) == {
@@ -150,9 +150,7 @@ def test_a_copy_that_dies_around_a_batch_continues_exactly(pair, monkeypatch, mo
     pair.add(topic, [-1], client=pair.there)
     report = pair.copy(topic)
     assert (report.arrived, report.equal) == ({topic: 100}, {topic: 100 - gone})
-    assert [f"still exist on the source have been deleted from the target ({gone})" in problem for problem in report.problems] == (
-        [True] if gone else []
-    )
+    assert [f"still exist on the source ({gone} deleted)" in problem for problem in report.problems] == ([True] if gone else [])
     assert report.differences == [f"{topic}-0: the target also has records that were not written by this copy operation (up to 1)."]
     assert [number for number in pair.numbers(topic) if number >= 0] == list(range(gone, 100))
 
@@ -193,7 +191,7 @@ def test_the_comparison_finds_a_planted_fault(pair, monkeypatch, fault):
 
     monkeypatch.setattr(transfer, "pack_batches", faulty)
     report = pair.copy(fault)
-    assert report.problems == [f"{fault}-0: the target does not have the source's record at offset {17 if fault == 'changed' else 10}."]
+    assert report.problems == [f"{fault}-0: the source record at offset {17 if fault == 'changed' else 10} is missing from the target."]
 
 
 def test_an_existing_topic_is_only_appended_to_when_told(pair):
@@ -255,7 +253,7 @@ def test_records_that_the_source_deletes_meanwhile_are_reported(pair):
     plan = pair.plan("shrinks")
     delete_records(pair.here, {TopicPartition("shrinks", 0): 13})
     report = run_copy(plan)
-    assert report.problems == ["shrinks-0: the source deleted records before they were copied. Offsets missed: 13"]
+    assert report.problems == ["shrinks-0: records were deleted from the source before they could be copied. Offsets skipped: 13"]
     assert report.equal == {"shrinks": 17} and pair.numbers("shrinks") == list(range(13, 30))
 
     pair.add("shrinks", [30])
@@ -362,7 +360,7 @@ def test_the_former_names_of_the_options_still_work(pair):
     assert [topic.ranges for topic in plan.topics] == [{TopicPartition("former", 0): range(1)}]
 
 
-@pytest.mark.parametrize(("metadata", "problem"), [('{"format": 2}', "a newer version of KafkaLab"), ("", "Appending would duplicate")])
+@pytest.mark.parametrize(("metadata", "problem"), [('{"format": 2}', "a newer version of KafkaLab"), ("", "would be duplicated")])
 def test_an_unreadable_bookmark_in_one_partition_never_duplicates_records(pair, metadata, problem):
     topic = f"unreadable-{len(metadata)}"
     pair.source.create_topic(topic, 2, 1)
@@ -373,7 +371,7 @@ def test_an_unreadable_bookmark_in_one_partition_never_duplicates_records(pair, 
     for into_existing in (False, True):
         with pytest.raises(CopyError, match=problem):
             pair.copy(topic, into_existing=into_existing)
-    assert "deleted from the target after the plan" in run_copy(outdated).problems[0]
+    assert "deleted after this copy was planned" in run_copy(outdated).problems[0]
     assert pair.numbers(topic) == list(range(10))
 
 
@@ -383,7 +381,7 @@ def test_after_the_bookmarks_expire_only_newer_records_can_be_appended(pair):
     pair.target.delete_group(plan.bookmark_group)
     pair.add("expired", [10, 11])
     for last in (12, 3):
-        with pytest.raises(CopyError, match=r"up to 6.*would duplicate"):
+        with pytest.raises(CopyError, match=r"up to 6.*would be duplicated"):
             pair.copy("expired", into_existing=True, last=last)
     report = pair.copy("expired", into_existing=True, since_ms=NOW_MS + 10)
     assert not report.problems and "source and target differ" in report.verdict
@@ -420,7 +418,7 @@ def test_a_copy_is_not_complete_while_one_side_has_more(pair, policy, noun):
     report = pair.copy(topic)
     assert not report.problems and f"{noun} that have been deleted from the source still exist on the target (2" in report.differences[0]
     delete_records(pair.there, {TopicPartition(topic, 0): 3})
-    assert f"{noun} that still exist on the source have been deleted from the target (1" in pair.copy(topic).problems[0]
+    assert f"{noun} that still exist on the source (1 deleted" in pair.copy(topic).problems[0]
 
 
 def test_temporary_configs_are_restored_after_a_failure_and_after_a_kill(pair, monkeypatch):
@@ -498,7 +496,7 @@ def test_service_topics_are_copied_only_when_named(pair):
     assert service_topics({*services, "order-status", "order-configs", "_drafts", "connect-test"}) == services
     pair.numbered("_schemas", 0)
     plan = pair.plan("*schemas")
-    assert not plan.topics and plan.notes[0].endswith("name them exactly: _schemas")
+    assert not plan.topics and plan.notes[0].endswith("specify their exact names: _schemas")
     assert [topic.name for topic in pair.plan("_schemas").topics] == ["_schemas"]
 
 
@@ -551,7 +549,7 @@ def test_an_overlap_is_found_although_the_target_replaced_the_timestamps(pair):
     pair.target.create_topic("restamped", 1, 1, config={"message.timestamp.type": "LogAppendTime"})
     pair.add("restamped", range(4, 8), client=pair.there)
     for last in (10, 3):
-        with pytest.raises(CopyError, match="would duplicate"):
+        with pytest.raises(CopyError, match="would be duplicated"):
             pair.copy("restamped", into_existing=True, last=last)
     assert not pair.copy("restamped", into_existing=True, last=2).problems
     assert pair.numbers("restamped") == list(range(4, 10))

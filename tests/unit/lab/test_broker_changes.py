@@ -101,7 +101,7 @@ def test_replicas_go_to_another_rack_and_then_to_the_emptiest_broker() -> None:
 
 
 def test_a_dead_broker_with_the_only_copy_stays() -> None:
-    with pytest.raises(HostError, match="No running broker has all records of t-1"):
+    with pytest.raises(HostError, match="No running broker has a complete copy of t-1"):
         plan_evacuation(1, _levels("aaa", (1, 2), (1,)), running={2, 3})
 
 

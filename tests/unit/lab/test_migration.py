@@ -93,7 +93,7 @@ def test_a_cluster_migrates_rolls_back_and_migrates_for_good(tmp_path: Path) -> 
         lab.migrate_to_kraft()
         lab.migrate_to_kraft()
         assert lab.zookeeper_ids == () and (tmp_path / "zookeeper-201").is_dir()
-        with pytest.raises(HostError, match="The migration is final"):
+        with pytest.raises(HostError, match="The migration has already been finalized"):
             lab.roll_back_migration()
     stored = read_stored_metadata(tmp_path / "controller-101").image
     assert stored.zk_migration_state == POST_MIGRATION and stored.topic_config("before") == {"retention.ms": "1234"}

@@ -75,7 +75,7 @@ def test_wait_for_no_lag_counts_uncommitted_partitions_but_not_markers_or_aborte
 def test_wait_for_hits_returns_the_state_of_the_rule(lab):
     lab.create_topic("hits", 1)
     with lab.add_rule("Produce", error="NOT_ENOUGH_REPLICAS", times=2) as rule, Producer(lab.client_config()) as producer:
-        with pytest.raises(HostError, match="was triggered 0 of the expected 2 times"):
+        with pytest.raises(HostError, match="expected hits: 2, actual hits: 0"):
             lab.wait_for_hits(rule.id, 2, timeout=0)
         producer.produce("hits", b"value")
         assert lab.wait_for_hits(rule.id, 2).hits == 2

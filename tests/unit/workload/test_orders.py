@@ -31,7 +31,7 @@ def order_of(line: str) -> Call:
         ("start-producer p t lingr.ms=5", "Did you mean linger.ms?"),
         ("start-producer p t acks=1", "acks: Idempotence requires acks=all"),
         ("start-producer p t transaction_records=2 enable.idempotence=false", "Transactions require"),
-        ("start-consumer c t copy_to=u", "enable.auto.commit: Auto-commit must be disabled"),
+        ("start-consumer c t copy_to=u", "enable.auto.commit: Disable auto-commit"),
         ("start-consumer c t copy_to=t enable.auto.commit=false", "its own output"),
         ("start-consumer c t copy_to=a/b", "copy_to: Enter up to 249"),
         ("start-consumer c t max.poll.interval.ms=9000", "below max.poll.interval.ms"),

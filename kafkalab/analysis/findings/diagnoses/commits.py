@@ -187,7 +187,8 @@ class CommitsBackwards(ClientDiagnosis):
     kind = "commits-backwards"
     title = translatable("Committed offset moved backward")
     advice = translatable(
-        "Unless the consumer seeks back on purpose, check for commits from multiple threads, or manual commits combined with {setting}."
+        "If the consumer is not seeking backward intentionally, check whether it commits from multiple threads or mixes manual "
+        "commits with {setting}."
     )
     setting = "enable.auto.commit"
     apis = (ApiKey.OFFSET_COMMIT,)
@@ -216,8 +217,8 @@ class CommitsBackwards(ClientDiagnosis):
                 if not is_calm and self.cluster.library(seen.client) in (*BASED_ON_LIBRDKAFKA, KAFKA_GO):
                     continue
                 text = translatable(
-                    "{client} moved the committed offset of group {group} for {partition} back from {before} to {offset}. After "
-                    "a restart, the records in between will be consumed again."
+                    "{client} moved the committed offset for {partition} in group {group} back from {before} to {offset}. After a "
+                    "restart, the records in between will be consumed again."
                 ).format(client=seen.client, offset=part.offset, partition=part, group=group, before=before.offset)
                 severity: Severity = "warning" if is_calm else "hint"
                 self.report(
@@ -247,8 +248,8 @@ class AssignedTwice(ClientDiagnosis):
     kind = "assigned-twice"
     title = translatable("Partition assigned twice")
     advice = translatable(
-        "Manual assignment bypasses group coordination. Subscribe to the topic to divide its partitions, or give each consumer its "
-        "own {setting}."
+        "Manual assignment bypasses group coordination. Subscribe to the topic so that its partitions are divided among the "
+        "consumers, or give each consumer its own {setting}."
     )
     setting = "group.id"
     apis = (ApiKey.FETCH, ApiKey.OFFSET_COMMIT)

@@ -106,7 +106,9 @@ class ReconnectStorm(ClientDiagnosis):
         if is_refused:
             text = translatable("Brokers closed {count:,} new connections from {client} within {span}. Most recent reason: {reason}")
         else:
-            text = translatable("{client} closed {count:,} new connections within {span}: it probably creates a client for each task.")
+            text = translatable(
+                "{client} opened and closed {count:,} connections within {span}. It probably creates a client for each task."
+            )
         text = text.format(client=family, count=burst.count, span=burst.span, reason=row.detail)
         self.report(burst.client, text, subject=row.cause.value, proof=[burst.first, seen.id], severity="warning" if is_refused else "hint")
 
@@ -219,8 +221,8 @@ class LeakedConnections(ClientDiagnosis):
                 self.resolve(self._blamed[family])
         elif count >= self.HINT_FROM:
             text = translatable(
-                "{client} has {count:,} open connections to broker {node} that have been idle for {span}. It probably creates "
-                "clients without closing them."
+                "{client} has {count:,} connections to broker {node} that have been idle for {span}. It is probably creating clients "
+                "without closing them."
             ).format(client=family, count=count, node=node_id, span=seconds(self.IDLE_MS))
             client = self._blamed.setdefault(family, connections[idle[0]].client)
             severity = self.graded(client, is_warning=count >= self.WARNING_FROM)
@@ -284,7 +286,7 @@ class RemovedVersion(ClientDiagnosis):
     kind = "removed-version"
     title = translatable("API version removed in Kafka 4")
     explains = ("rejected-connection", "reconnect-storm")
-    advice = translatable("Upgrade the client library. Kafka 4 requires the protocol versions of Kafka 2.1 or later.")
+    advice = translatable("Upgrade the client library. Kafka 4 only supports clients that use the Kafka 2.1 protocol or later.")
     apis = (CLOSED,)
     _REFUSAL: Final = re.compile(r"(\w+) version (\d+) is not supported")
     """Matches the router's error message. A request with a removed version cannot be decoded, so it does not appear in the capture."""

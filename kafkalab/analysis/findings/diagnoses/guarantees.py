@@ -127,7 +127,7 @@ class OrderingAtRisk(ClientDiagnosis):
     def _check_reordered(self, client: Client, topic: str, count: int) -> None:
         if count > self._reordered.get((client, topic), 0):
             text = translatable("{client} retried writes to {topic} after later writes had succeeded. Records out of order: {count:,}.")
-            advice = translatable("Enable idempotence so that retries keep their order. See {setting}.")
+            advice = translatable("Enable idempotence so that retries do not reorder records. See {setting}.")
             text = text.format(client=client, topic=topic, count=count)
             self.report(client, text, subject="retries", topic=topic, advice=advice, setting="enable.idempotence")
         self._reordered[client, topic] = count

@@ -68,8 +68,8 @@ class ProducerPerRecord(ClientDiagnosis):
             burst = self._bursts.add(key, seen, self.WINDOW_MS)
             if burst.count >= self.HINT_FROM:
                 text = translatable(
-                    "{client} closed {count} connections within {span}, each after sending one record to {topic}. It probably "
-                    "creates a producer for each record."
+                    "{client} closed {count} connections within {span}, each after sending one record to {topic}. It is probably "
+                    "creating a new producer for every record."
                 ).format(client=family, count=burst.count, span=burst.span, topic=topic)
                 severity = self.graded(burst.client, topic, is_warning=burst.count >= self.WARNING_FROM)
                 self.report(burst.client, text, subject=topic, topic=topic, proof=[request, seen.id], severity=severity)
@@ -273,7 +273,8 @@ class AcksAllOnOneReplica(ClientDiagnosis):
     def _report(self, *proof: RequestId) -> None:
         names = sorted(self._topics)
         text = translatable(
-            "min.insync.replicas is 1 for {topics}, so the leader alone will acknowledge acks=all writes if the followers fail."
+            "min.insync.replicas is 1 for {topics}. If the followers fail, acks=all writes will succeed even though only the leader "
+            "has stored them."
         ).format(topics=listed(names))
         example = next(filter(None, reversed(self._topics.values())), "")
         self.report(CLUSTER, joined((text, example), " "), topic=names[0] if len(names) == 1 else "", proof=proof)
@@ -327,7 +328,7 @@ class TransactionTimeout(ClientDiagnosis):
     kind = "transaction-timeout"
     title = translatable("Transaction timed out")
     explains = ("PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH", "INVALID_TXN_STATE")
-    advice = translatable("Commit sooner, or increase {setting} up to the broker's transaction.max.timeout.ms.")
+    advice = translatable("Commit sooner, or increase {setting} (the maximum is the broker's transaction.max.timeout.ms).")
     setting = "transaction.timeout.ms"
     apis = apis_with(ApiRole.WRITE, ApiRole.TRANSACTION)
     events = (TransactionTimedOut,)

@@ -22,7 +22,7 @@ _CODEC_NAMES: Final = {Codec.SNAPPY: "Snappy", Codec.LZ4: "LZ4", Codec.ZSTD: "Zs
 """The codecs for which some libraries need an additional package. Every library supports gzip."""
 _RANDOM_PART: Final = re.compile(r"(?=[0-9a-f.-]*\d)[0-9a-f.-]{8,}")
 _HANDLE_BAD_RECORDS: Final = translatable(
-    "The consumer probably fails to process that record. Catch the error, then skip the record or send it to a dead-letter topic."
+    "The consumer is probably failing to process that record. Catch the error, then skip the record or send it to a dead-letter topic."
 )
 _COMMIT_NEXT_OFFSET: Final = translatable(
     "Only the last record is uncommitted. If you commit offsets manually, commit the offset of the last processed record plus one."
@@ -181,15 +181,17 @@ class QuitsAfterBatch(_ProgressDiagnosis):
         assert progress.session is not None
         offset, odd = _resume_offset(progress), inspection.odd
         has_advanced = any(other.committed > other.first_offset >= 0 for other in reading.partitions.values())
-        text = translatable("{client} stopped right after it received offset {offset} of {partition}, and did not commit it.").format(
-            client=client_key(progress.client), offset=offset, partition=f"{reading.topic}-{progress.partition}"
-        )
+        text = translatable(
+            "{client} stopped right after it received the record at offset {offset} of {partition}, without committing the offset."
+        ).format(client=client_key(progress.client), offset=offset, partition=f"{reading.topic}-{progress.partition}")
         if odd is not None and (odd.offset == offset or not has_advanced):
             self._report(reading, progress, joined((text, odd.description), " "), _HANDLE_BAD_RECORDS, is_warning=odd.offset == offset)
         elif inspection.codec in _CODEC_NAMES and progress.requested_offset <= offset == progress.last_fetch_offset:
             codec = _CODEC_NAMES[inspection.codec]
             text = joined((text, translatable("That batch is compressed with {codec}.").format(codec=codec)), " ")
-            advice = translatable("Check that the client library can decompress this codec. Some libraries need an additional package.")
+            advice = translatable(
+                "Check that the client library supports this compression codec. Some libraries need an additional package."
+            )
             self._report(reading, progress, text, advice, is_warning=False)
         elif not has_advanced and not progress.session.has_left and progress.last_fetch_offset == progress.first_offset:
             self._report(reading, progress, text, None, is_warning=False)
@@ -252,7 +254,7 @@ class CommitsPastEnd(_ProgressDiagnosis):
     kind = "commits-past-end"
     title = translatable("Committed offset beyond log end")
     advice = translatable(
-        "On its next run, the consumer will skip records or reset its offset. Commit each partition's last processed offset plus one."
+        "On its next run, the consumer will skip records or reset its offset. For each partition, commit the last processed offset + 1."
     )
     explains = ("lag-at-exit",)
 
@@ -316,7 +318,7 @@ class SameRecordsEachStart(_ProgressDiagnosis):
     def _examine(self, reading: Reading, repeated: list[Progress]) -> None:
         progress, inspection = self._main_suspect(reading, repeated)
         text = translatable(
-            "{client} started at offset {offset} of {partition} {count} times in a row, and received the same records again."
+            "{client} started reading {partition} from offset {offset} and received the same records {count} times in a row."
         )
         text = text.format(
             client=client_key(progress.client),

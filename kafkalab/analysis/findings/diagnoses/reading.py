@@ -213,8 +213,8 @@ class SameOffset(ClientDiagnosis):
                 known.difference = "" if odd is None else odd.description
             if known.times >= self.TIMES_MIN:
                 text = translatable(
-                    "{client} fetched offset {offset} of {partition} at least {times} times in {span}. It probably fails to "
-                    "process that record and seeks back."
+                    "{client} fetched offset {offset} of {partition} at least {times} times in {span}. It is probably failing to "
+                    "process that record and seeking back to retry it."
                 ).format(client=seen.client, offset=offset, partition=part, times=known.times, span=seconds(seen.at_ms - known.first_ms))
                 group = self.cluster.group_of(seen.client, part.topic, part.partition)
                 text = joined((text, known.difference), " ")

@@ -381,8 +381,8 @@ class TimestampsInSeconds(ClientDiagnosis):
         for part in seen.partitions:
             if part.batches and (timestamp := part.batches[0].header.base_timestamp) in self._SECONDS:
                 text = translatable(
-                    "{client} wrote the timestamp {timestamp} to {topic}, which Kafka interprets as {read}. The value is "
-                    "probably in seconds and means {meant}."
+                    "{client} wrote a record to {topic} with the timestamp {timestamp}, which Kafka interprets as {read}. The "
+                    "timestamp is probably in seconds and was meant to be {meant}."
                 ).format(client=seen.client, timestamp=timestamp, topic=part.topic, read=_day(timestamp / 1000), meant=_day(timestamp))
                 self.report(seen.client, text, subject=part.topic, topic=part.topic, proof=[seen.id])
                 return

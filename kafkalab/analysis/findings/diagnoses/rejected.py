@@ -100,7 +100,7 @@ class RejectedRequest(ClientDiagnosis):
         if latest.is_from_non_member:
             setting = "group.id"
             advice = translatable(
-                "Only members can commit offsets for a non-empty group. Give a consumer with manually assigned partitions its own "
+                "Only members can commit offsets for a non-empty group. If the consumer assigns partitions manually, give it its own "
                 "{setting}. To reset offsets, stop the members first."
             )
         self.report(

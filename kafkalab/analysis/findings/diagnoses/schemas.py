@@ -155,9 +155,9 @@ class UnknownSchemaId(ClientDiagnosis):
     def _report_writer(self, suspect: _Suspect, schema_id: str) -> None:
         # The schema id is part of the record's contents, so use the placeholder whose value is removed when a recording is saved without
         # record contents.
-        text = translatable("{client} wrote a value to {place} with the schema ID {key}, which is not in the registry.")
+        text = translatable("{client} wrote a value with schema ID {key} to {place}, but that ID is not in the registry.")
         if suspect.part == "key":
-            text = translatable("{client} wrote a key to {place} with the schema ID {key}, which is not in the registry.")
+            text = translatable("{client} wrote a key with schema ID {key} to {place}, but that ID is not in the registry.")
         text = text.format(client=suspect.client, place=suspect.place, key=schema_id)
         self.report(suspect.client, text, subject=subject_of(suspect.topic, suspect.part), topic=suspect.topic, proof=[suspect.request])
 
@@ -168,8 +168,8 @@ class RecordWithoutSchema(ClientDiagnosis):
     kind = "record-without-schema"
     title = translatable("Record without a schema")
     advice = translatable(
-        "Consumers that use the registry fail on this record with an error about the magic byte. Write it with the registry's Avro, "
-        "Protobuf or JSON Schema serializer."
+        "Consumers that use the registry cannot deserialize this record and report a magic byte error. Produce records with the "
+        "registry's Avro, Protobuf or JSON Schema serializer."
     )
     apis = (ApiKey.PRODUCE,)
     LONG_ID_BYTES: Final = 9

@@ -49,12 +49,13 @@ class PoisonRecord(_FailedDeliveryDiagnosis):
         place = f"{key.topic}-{key.partition}"
         text = (
             translatable(
-                "Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} released the record again."
+                "Group {group} archived offset {offset} of {partition} after {count} delivery attempts because {client} released the "
+                "record again."
             )
             if setback.cause == "released"
             else translatable(
-                "Group {group} archived offset {offset} of {partition} after {count} deliveries: the session of {client} ended "
-                "before it acknowledged the record."
+                "Group {group} archived offset {offset} of {partition} after {count} deliveries because {client} did not acknowledge "
+                "the record before its session ended."
             )
         ).format(group=key.group_id, offset=setback.first_offset, partition=place, count=setback.delivery_count, client=client)
         if level.dead_letter_error:

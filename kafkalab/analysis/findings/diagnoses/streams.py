@@ -97,8 +97,7 @@ class NotCopartitioned(_NotReady):
         advice = None
         if detail.startswith("Existing topic"):
             advice = translatable(
-                "An internal topic already exists with a different partition count than the topology requires. Delete the group and its "
-                "internal topics."
+                "An existing internal topic has the wrong number of partitions for this topology. Delete the group and its internal topics."
             )
         self.report(client, text, subject=group, group=group, proof=[seen.id], advice=advice)
 

@@ -168,7 +168,7 @@ class UnreadRecords(_RunDiagnosis):
 
     kind = "unread-records"
     title = translatable("Exited without reading existing records")
-    advice = translatable("Read every partition, or join a consumer group (see {setting}) to have the partitions assigned.")
+    advice = translatable("Read all partitions, or join a consumer group (see {setting}) so that partitions are assigned automatically.")
     setting = "group.id"
     severity = "hint"
     explained_by = (*REJECTIONS, "began-at-end", "offset-out-of-range", "open-transaction")
@@ -200,7 +200,9 @@ class UnreadRecords(_RunDiagnosis):
             self.report(client, text, subject=topic, topic=topic, advice=advice, setting="auto.offset.reset", proof=_evidence(consumer))
         elif reading.partitions.keys() == {0} and starts.keys() - {0}:
             # Report only partition 0, which several libraries read by default. Reading any other single partition is probably deliberate.
-            text = translatable("{client} read only partition 0 of {topic}, which has {count} partitions. Other partitions have records.")
+            text = translatable(
+                "{client} read only partition 0 of {topic}. The topic has {count} partitions, and there are records in other partitions."
+            )
             self.report(client, text.format(client=client, topic=topic, count=count), subject=topic, topic=topic, proof=_evidence(consumer))
         else:
             self.resolve(client, topic)

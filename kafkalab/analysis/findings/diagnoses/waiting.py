@@ -60,7 +60,8 @@ class NoPartitions(ClientDiagnosis):
                     self.report(client, text, subject=name, group=name, proof=[member.join])
                 else:
                     advice = translatable(
-                        "The assignor distributes each topic separately. Use {setting} to choose a round-robin or sticky assignor."
+                        "The assignor assigns partitions separately for each topic. Use {setting} to choose a round-robin or sticky "
+                        "assignor."
                     )
                     setting = "partition.assignment.strategy"
                     self.report(client, text, subject=name, group=name, proof=[member.join], advice=advice, setting=setting)
@@ -177,7 +178,7 @@ class AddressNotReached(ClientDiagnosis):
                 and (referral.is_elsewhere or referral.lookups >= self.LOOKUPS_MIN)
             ):
                 text = translatable(
-                    "{client} bootstrapped from {bootstrap} {span} ago but has not used any broker since. It probably cannot "
+                    "{client} bootstrapped from {bootstrap} {span} ago but has not contacted any broker since. It probably cannot "
                     "reach {address}, the advertised address of broker {node}."
                 ).format(
                     client=client,

@@ -53,7 +53,7 @@ def _plan(controller: QuorumController, request: AssignReplicasToDirsRequest) ->
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "directories": directories},
         records=records,
-        cause=translatable("broker {broker_id} reported the directories of its replicas").format(broker_id=broker.broker_id),
+        cause=translatable("broker {broker_id} reported which log directories hold its replicas").format(broker_id=broker.broker_id),
     )
 
 

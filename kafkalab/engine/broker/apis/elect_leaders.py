@@ -73,9 +73,9 @@ def _plan(controller: QuorumController, request: ElectLeadersRequest) -> Plan[El
     return Plan(
         response={"throttle_time": 0, "error_code": 0, "replica_election_results": topics},
         records=records,
-        cause=translatable("a preferred election was requested")
+        cause=translatable("a preferred leader election was requested")
         if election is Election.PREFERRED
-        else translatable("an unclean election was requested"),
+        else translatable("an unclean leader election was requested"),
     )
 
 

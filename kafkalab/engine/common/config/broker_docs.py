@@ -116,7 +116,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "controller.socket.timeout.ms": "How long a controller waits for a broker's response.",
         "default.replication.factor": "The default replication factor for new topics, including automatically created topics.",
         "replica.lag.time.max.ms": translatable(
-            "A follower that has not caught up to the leader's log end offset for this long leaves the ISR."
+            "A follower is removed from the ISR if it has not caught up to the leader's log end offset for this long."
         ),
         "replica.socket.timeout.ms": "How long a follower waits for the response to a fetch; at least replica.fetch.wait.max.ms.",
         "replica.socket.receive.buffer.bytes": "The receive buffer of followers' connections to leaders.",
@@ -190,7 +190,9 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "group.share.assignment.interval.ms": "The minimum time between assignment updates for a share group.",
         "group.share.min.assignment.interval.ms": "The shortest assignment interval of share groups.",
         "group.share.max.assignment.interval.ms": "The longest assignment interval of share groups.",
-        "group.streams.session.timeout.ms": translatable("A streams group member is removed if it sends no heartbeat for this long."),
+        "group.streams.session.timeout.ms": translatable(
+            "The time after which a streams group member is removed if it has not sent a heartbeat."
+        ),
         "group.streams.min.session.timeout.ms": translatable("The minimum session timeout for streams groups."),
         "group.streams.max.session.timeout.ms": "The longest session timeout of streams groups.",
         "group.streams.heartbeat.interval.ms": translatable("How often members of streams groups send heartbeats."),
@@ -242,7 +244,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "log.retention.hours": translatable(
             "The age in hours after which segments are deleted. Used if neither log.retention.ms nor log.retention.minutes is set."
         ),
-        "log.retention.bytes": translatable("The size above which a partition's oldest segments are deleted; -1 sets no limit."),
+        "log.retention.bytes": translatable("The maximum size of a partition before its oldest segments are deleted; -1 means no limit."),
         "log.retention.check.interval.ms": translatable("How often the broker looks for segments to delete."),
         "log.cleanup.policy": translatable("What happens to old segments: delete them, compact them, or both."),
         "log.index.size.max.bytes": "The maximum size of an offset index.",
@@ -259,7 +261,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "num.recovery.threads.per.data.dir": "Threads per log directory for log recovery at startup and flushing at shutdown.",
         "auto.create.topics.enable": "Create a topic when a client requests its metadata and it does not exist.",
         "min.insync.replicas": translatable(
-            "The minimum number of in-sync replicas required for an acks=all write to succeed. While the ISR is smaller, "
+            "The minimum number of in-sync replicas required for an acks=all write to succeed. While the ISR is below this minimum, "
             "consumers cannot read new records."
         ),
         "log.message.timestamp.type": (
@@ -273,9 +275,7 @@ BROKER_DOCS: Final[Mapping[str, str]] = MappingProxyType(
         "group.share.delivery.count.limit": "How many times a record can be delivered to a share group before it is archived.",
         "group.share.max.delivery.count.limit": "The highest delivery count limit of share groups.",
         "group.share.min.delivery.count.limit": "The lowest delivery count limit of share groups.",
-        "group.share.record.lock.duration.ms": translatable(
-            "How long a record is locked for the consumer that acquired it in a share group."
-        ),
+        "group.share.record.lock.duration.ms": translatable("How long a record stays locked after a share consumer acquires it."),
         "group.share.min.record.lock.duration.ms": translatable("The minimum record lock duration for share groups."),
         "group.share.max.record.lock.duration.ms": "The maximum record lock duration for share groups.",
         "group.share.partition.max.record.locks": "The maximum number of records per partition that a share group can lock at a time.",

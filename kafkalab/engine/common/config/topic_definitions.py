@@ -72,7 +72,9 @@ TOPIC_DEFINITIONS: Final = (
         _LONG,
         "86400000",
         Range(0),
-        doc=translatable("How long tombstones of a compacted topic are kept, so that a consumer reading from the start sees the deletion."),
+        doc=translatable(
+            "How long tombstones are kept in a compacted topic, so that a consumer reading from the start sees the deletions."
+        ),
     ),
     _define(
         "errors.deadletterqueue.group.enable",
@@ -120,7 +122,9 @@ TOPIC_DEFINITIONS: Final = (
         _LIST,
         "",
         ThrottledReplicas(),
-        doc=translatable("Leaders whose replication to followers is throttled: a list of partition:broker, or * for all replicas."),
+        doc=translatable(
+            "The replicas to throttle on the leader side during replication, as a list of partition:broker pairs, or * for all replicas."
+        ),
     ),
     _define(
         "local.retention.bytes",
@@ -148,7 +152,7 @@ TOPIC_DEFINITIONS: Final = (
         _INT,
         "2147483639",
         Range(1, 2_147_483_639),
-        doc=translatable("The largest single record that a compressed batch may contain, in bytes."),
+        doc=translatable("The maximum size of a single record in a compressed batch, in bytes."),
     ),
     _define(
         "max.message.bytes",
@@ -198,8 +202,8 @@ TOPIC_DEFINITIONS: Final = (
         "1",
         Range(1),
         doc=translatable(
-            "The minimum number of in-sync replicas required for an acks=all write. While the ISR is smaller, such writes fail "
-            "with NOT_ENOUGH_REPLICAS and consumers cannot read new records."
+            "The minimum number of in-sync replicas required for an acks=all write. While the ISR is below this minimum, such writes "
+            "fail with NOT_ENOUGH_REPLICAS and consumers cannot read new records."
         ),
     ),
     _define("preallocate", _BOOLEAN, "false", doc=translatable("Allocate a segment's full size on disk when it is created.")),
@@ -221,18 +225,19 @@ TOPIC_DEFINITIONS: Final = (
         "remote.log.delete.on.disable",
         _BOOLEAN,
         "false",
-        doc=translatable("Whether the topic's remote segments are deleted when tiered storage is disabled for the topic."),
+        doc=translatable("Whether to delete the topic's remote segments when its tiered storage is disabled."),
     ),
     _define(
-        "remote.storage.enable", _BOOLEAN, "false", doc=translatable("Keep old segments of the topic in a remote store (tiered storage).")
+        "remote.storage.enable",
+        _BOOLEAN,
+        "false",
+        doc=translatable("Whether to store the topic's old segments in remote storage (tiered storage)."),
     ),
     _define(
         "retention.bytes",
         _LONG,
         "-1",
-        doc=translatable(
-            "The size above which a partition's oldest segments are deleted; -1 sets no limit. The limit applies to each partition."
-        ),
+        doc=translatable("The maximum size of each partition before its oldest segments are deleted. A value of -1 means no limit."),
     ),
     _define(
         "retention.ms", _LONG, "604800000", Range(-1), doc=translatable("The age after which segments are deleted; -1 keeps them forever.")
@@ -243,7 +248,8 @@ TOPIC_DEFINITIONS: Final = (
         "1073741824",
         Range(1048576),
         doc=translatable(
-            "The segment size at which a new segment is rolled. Deletion and compaction work on whole segments, never on the active one."
+            "The maximum size of a segment before a new one is rolled. Deletion and compaction apply to whole segments and skip the "
+            "active segment."
         ),
     ),
     _define(
@@ -278,7 +284,7 @@ TOPIC_DEFINITIONS: Final = (
         _INT,
         None,
         is_internal=True,
-        doc=translatable("For testing only. Sets the segment size like segment.bytes, but allows values below its minimum."),
+        doc=translatable("For testing only. Same as segment.bytes, but allows sizes below the usual minimum."),
     ),
 )
 

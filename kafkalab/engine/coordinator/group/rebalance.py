@@ -551,7 +551,9 @@ class ClassicGroups:
             self._timers.cancel(("session", group.group_id, member_id))
         return self._prepare_rebalance(
             group,
-            translatable("{members} sent no SyncGroup for {span}").format(members=names, span=milliseconds(group.rebalance_timeout_ms)),
+            translatable("{members} did not send a SyncGroup request within {span}").format(
+                members=names, span=milliseconds(group.rebalance_timeout_ms)
+            ),
         )
 
     # --- Heartbeat and LeaveGroup ----------------------------------------------------------------

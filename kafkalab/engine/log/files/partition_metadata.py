@@ -112,7 +112,9 @@ class TopicIdFile:
             # The file is synced before the first record is written, so an incomplete file is acceptable only if the log is empty.
             names = self._storage.list_dir(self._directory)
             if any(name.endswith(LOG_SUFFIX) and self._storage.size(self._directory / name) for name in names):
-                text = translatable("{error}. This replica stays offline. Copy the file from another replica or a backup, and restart.")
+                text = translatable(
+                    "{error}. This replica will remain offline. Copy the file from another replica or a backup, then restart the broker."
+                )
                 raise UnreadableLog(text.format(error=error)) from error
             return None
 

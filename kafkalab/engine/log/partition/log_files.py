@@ -132,7 +132,8 @@ class LogFiles:
             raise StorageError(f"{directory}: {error.strerror or error}") from error
         except ApiError as error:
             text = translatable(
-                "{path}: {reason}. This replica stays offline. Restore its directory, or move it out of the log directory, and restart."
+                "{path}: {reason}. This replica will remain offline. Restore the replica's directory or move it out of the log "
+                "directory, then restart the broker."
             )
             raise UnreadableLog(text.format(path=directory, reason=error.message)) from error
 

@@ -246,7 +246,7 @@ class OutsideChanges:
         ]
         return Plan(
             records=list(filter(None, changes)),
-            cause=translatable("a preferred election was requested"),
+            cause=translatable("a preferred leader election was requested"),
             on_committed=lambda _offset: writer.remove(paths.PREFERRED_REPLICA_ELECTION),
         )
 

@@ -122,7 +122,8 @@ class ZnodeRegistration:
             self._settings.load(self._look)
         else:
             text = translatable(
-                "The broker belongs to cluster {cluster_id}, but /cluster/id in ZooKeeper has {other}. Check zookeeper.connect."
+                "The broker belongs to cluster {cluster_id}, but the cluster ID in ZooKeeper (/cluster/id) is {other}. Check "
+                "zookeeper.connect."
             )
             self._on_failed(text.format(cluster_id=self._cluster_id, other=cluster_id))
 

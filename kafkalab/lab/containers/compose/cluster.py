@@ -112,7 +112,8 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
     nodes = [member.service for member in selection.members]
     started = [*nodes, *selection.zookeepers, *filter(None, [selection.registry])]
     report.ignore(
-        translatable("Other services"), *(service.name for service in (*selection.others, *selection.foreign) if service not in started)
+        translatable("Services that are not started"),
+        *(service.name for service in (*selection.others, *selection.foreign) if service not in started),
     )
     for warning in project.warnings:
         report.warn(warning)
@@ -122,7 +123,7 @@ def _check_services(project: Project, selection: Selection, report: Report) -> N
         for warning in service.warnings:
             report.warn(warning)
         if service.replicas not in ("", "1"):
-            report.warn(translatable("Only one replica of {service} is started.").format(service=service.name))
+            report.warn(translatable("Only one instance of service {service} is started.").format(service=service.name))
         _report_ignored_fields(service, report)
         if service not in nodes:
             unused = (name for name in service.variables if name not in (*_ZOOKEEPER_PORTS, *_REGISTRY_PORTS, *_REGISTRY_LEVELS))
@@ -165,7 +166,7 @@ def _check_external_config(member: Member, report: Report) -> None:
                 f"Service {service.name} appears to use TLS or SASL, but its listeners are defined in its image or in a volume. "
                 "Pass its server.properties to --config-file instead of using --compose."
             )
-        text = translatable("Config files in the image and volumes of {service} are ignored. Set the configs that you need with --config.")
+        text = translatable("Config files in the image or volumes used by {service} are ignored. Use --config to set any configs you need.")
         report.warn(text.format(service=service.name))
 
 
@@ -311,7 +312,7 @@ def _kafka_version(selection: Selection, report: Report) -> str | None:
     if selection.on_zookeeper:
         version = release_on_zookeeper(version).name
     if version != ".".join(map(str, release)):
-        text = translatable("The Kafka version of image {image} is not supported, so the brokers emulate Kafka {version}.")
+        text = translatable("Image {image} uses an unsupported Kafka version, so the brokers emulate Kafka {version}.")
         report.warn(text.format(image=image, version=version))
     report.use(translatable("Kafka version"), f"{version} ({image})")
     return version
@@ -342,7 +343,7 @@ def _topics(options: ClusterOptions, selection: Selection, report: Report) -> tu
                 if "$" in text
                 else str(e)
             )
-            report.warn(translatable("A topic defined by {service} is skipped. {reason}").format(service=service.name, reason=reason))
+            report.warn(translatable("Skipped a topic defined by {service}. {reason}").format(service=service.name, reason=reason))
             continue
         if topic.name in given or topic.name in topics:
             continue

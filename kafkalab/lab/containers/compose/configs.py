@@ -67,7 +67,7 @@ def read_configs(member: Member, replaced: Collection[str], on_zookeeper: bool, 
             _report_unknown(name, key, report)
         elif key.endswith(_OUTSIDE_SUFFIXES) or has_variable(value):
             unavailable.append(key)
-            report.ignore(translatable("Configs that refer to a file or host"), name)
+            report.ignore(translatable("Configs that reference files or hosts"), name)
         elif settings_without_effect({key: value}) and not _SECURITY_KEY.fullmatch(key):
             report.ignore(translatable("Configs that have no effect in KafkaLab"), name)
         else:

@@ -111,7 +111,9 @@ def map_listeners(
             taken.add(listener.port)
             ports[listener.member][listener.name] = listener.port
         elif listener.port and listener.reach < Reach.INTERNAL:
-            text = translatable("Another listener uses port {port}, so listener {listener} of {service} gets a free port.")
+            text = translatable(
+                "Port {port} is already used by another listener, so listener {listener} on {service} is assigned a free port instead."
+            )
             report.warn(text.format(port=listener.port, listener=listener.name, service=listener.member.service.name))
     # The ports in this cluster-wide listener config are used for brokers that are added later.
     bound = [Named(name, host, ports[listener.member][name]) for name, listener in first.items()]

@@ -146,7 +146,8 @@ def select(project: Project, service_name: str | None, report: Report) -> Select
         registry = companion
     if extra := [service.name for service in registries if service is not registry]:
         text = translatable(
-            "KafkaLab runs one schema registry, so these services are not started: {names}. Select one with --compose-service."
+            "KafkaLab runs only one schema registry, so these services are not started: {names}. Use --compose-service to choose "
+            "which one runs."
         )
         report.warn(text.format(names=", ".join(extra)))
     return Selection(members, on_zookeeper, zookeepers, registry, others, foreign)

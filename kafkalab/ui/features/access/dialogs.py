@@ -38,7 +38,7 @@ class AddAclDialog(ChangeDialog):
         self.name = text_field(tr("Name"), tr("a name, or * for all"), FIELD_WIDTH)
         self.prefixed = QCheckBox(tr("Match the name as a prefix"))
         self.operation = Chooser(tr("Operation"))
-        self.host = text_field(tr("Host"), tr("an IP address; empty for all"), FIELD_WIDTH)
+        self.host = text_field(tr("Host"), tr("an IP address, or empty for all hosts"), FIELD_WIDTH)
         connected = (connection.level.principal for connection in context.cluster.connections.values())
         _set_completions(self.principal, {EVERY_USER, *connected, *(acl.principal for acl in listing.acls)})
         self.resource_type.currentIndexChanged.connect(self._on_type_changed)

@@ -13,13 +13,13 @@ from kafkalab.ui.features.access.changes import AclChange
 from kafkalab.ui.language import tr, translatable
 
 _CAUSES: Final = {
-    "not_allowed": translatable("none of the resource's ACLs allows it"),
+    "not_allowed": translatable("no ACL on the resource allows it"),
     "no_acl": translatable("the resource has no ACL"),
     "not_loaded": translatable("the node had not loaded the ACLs yet"),
 }
 _HINTS: Final = {
     AclOperation.DESCRIBE: translatable(
-        "Clients first need the Describe permission, and usually also Read or Write. Granting Read or Write also grants Describe."
+        "Clients need the Describe permission, and usually Read or Write as well. Read and Write both imply Describe."
     ),
     AclOperation.IDEMPOTENT_WRITE: translatable(
         "Write permission on any topic also allows this operation. Producers already need that permission."
@@ -71,8 +71,8 @@ class AclVerdict(NamedTuple):
             return text.format(acl=acl_words(self.deciding))
         if self.refusal.cause == "not_loaded":
             return tr(
-                "During startup, a controller only accepts requests from super.users. Add the broker and controller principal to "
-                "that config."
+                "During startup, a controller only accepts requests from super.users. Add the principal that the brokers and "
+                "controllers use to that config."
             )
         if self.remedy is None:
             return tr("Cannot suggest an ACL because the name is empty, a wildcard, unprintable or too long.")

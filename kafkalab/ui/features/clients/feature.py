@@ -114,7 +114,7 @@ def install(context: WindowContext) -> None:
             copy_as_program,
             menu="Clients",
             on=[CLIENTS, *TOPIC_KINDS, LinkKind.APPLICATION, LinkKind.CLIENT, LinkKind.GROUP],
-            tip=tr("A producer or consumer for this cluster in Python, Java, Go, JavaScript or a shell"),
+            tip=tr("Producer or consumer code for this cluster in Python, Java, Go, JavaScript or shell"),
             why_not=lambda: "" if context.gateway.bootstrap_servers() else tr("The cluster is not running."),
         ),
         Action(

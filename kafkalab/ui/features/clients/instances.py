@@ -70,7 +70,7 @@ def _row_of_entry(entry: ClientEntry, now_ms: float) -> ClientRow:
     elif (card := entry.client) is not None and card.kind != "group" and card.most > 1:
         role += f" × {count_words(card.count, card.most)}"
     ended_ms = None if entry.connections else entry.gone_ms
-    state = "● " + tr("connected") if ended_ms is None else "○ " + tr("left {ago}").format(ago=format_ago(now_ms - ended_ms))
+    state = "● " + tr("connected") if ended_ms is None else "○ " + tr("disconnected {ago}").format(ago=format_ago(now_ms - ended_ms))
     topics = sorted({*entry.writes, *(topic for topic, _ in entry.reads)})
     return ClientRow(entry.key, entry.key.instance, ended_ms, state, entry.key.client_id, role, topics, entry.group_id, entry)
 

@@ -73,7 +73,7 @@ class AttachedWindow(QObject):
         if kind == "traffic":
             return tr("Demo traffic is only available on clusters managed by KafkaLab.")
         if name == "clients.connect":
-            return tr("Clients connect to the address in the top bar. KafkaLab cannot detect the cluster's other listeners.")
+            return tr("Clients connect to the address shown in the top bar. KafkaLab cannot detect the cluster's other listeners.")
         return why_read_only(self._cluster.attachment) if name.startswith(_CHANGE) else ""
 
     def _update_connection_status(self) -> None:

@@ -18,7 +18,7 @@ class ComposeForm(FormDialog):
 
     def __init__(self, parent: QWidget, jobs: Jobs, switcher: Switcher, path: Path) -> None:
         note = tr("KafkaLab runs these services itself, without Docker. Stop their containers first, so that their ports are free.")
-        super().__init__(parent, tr("Start from {name}").format(name=path.name), tr("Start the cluster"), note, width=720)
+        super().__init__(parent, tr("Start a cluster from {name}").format(name=path.name), tr("Start the cluster"), note, width=720)
         self._entry: SavedCluster | None = None
         self.report = QTextEdit(readOnly=True, tabChangesFocus=True)
         self.report.setAccessibleName(tr("Report"))

@@ -248,7 +248,7 @@ class DeleteForm(_LibraryForm):
         self.form.addRow(label(tr("Delete {name}?").format(name=entry.name), "heading", wrap=True))
         self.form.addRow(ElidedLabel(entry.address or str(entry.folder), "mono-muted"))
         self.with_files = QCheckBox(
-            caption(tr("Also delete its topics and records ({size}) permanently").format(size=format_bytes(max(row.size_bytes, 0))))
+            caption(tr("Also permanently delete its topics and records ({size})").format(size=format_bytes(max(row.size_bytes, 0))))
         )
         self.form.addRow(self.with_files)
         has_files = row.size_bytes >= 0 and not row.is_of_kafka
@@ -256,7 +256,7 @@ class DeleteForm(_LibraryForm):
         self.with_files.setChecked(has_files and self._library.has_made(entry))
         if entry.key == DEFAULT_KEY:
             self.with_files.setEnabled(False)
-            self.note.setText(tr("The default cluster stays in the list, and starts empty next time."))
+            self.note.setText(tr("The default cluster stays in the list and will be empty the next time you start it."))
         elif has_files:
             self.note.setText(tr("Only files created by the cluster are deleted. Other files in the directory are kept."))
         else:

@@ -122,7 +122,7 @@ class StartPage(FormDialog):
         reasons = {
             self.submit_button: unselected,
             self.edit_button: unselected,
-            self.duplicate_button: tr("Only a KafkaLab cluster with an intact data directory can be copied.")
+            self.duplicate_button: tr("You can only copy KafkaLab clusters whose data directory is intact.")
             if row and (row.is_of_kafka or row.is_missing or row.problem)
             else busy,
             self.delete_button: tr("This cluster is open. Switch to another cluster first.") if row and row.is_open else busy,

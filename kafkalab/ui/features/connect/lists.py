@@ -87,7 +87,10 @@ class ConnectHistoryTab(TablePanel[ConnectChange]):
             Column(translatable("Details"), lambda change: change.detail),
         )
         empty = EmptyState(
-            tr("Changes recorded in Connect's internal topics appear here after a connector is created and KafkaLab detects those topics.")
+            tr(
+                "Changes recorded in Connect's internal topics appear here once a connector has been created and KafkaLab has "
+                "detected those topics."
+            )
         )
         widths = (110, 140, 56, 140, 190)
         super().__init__(context, "connect.history", tr("History"), columns, lambda change: change[1:4], widths=widths, empty=empty)

@@ -117,7 +117,7 @@ class CopyDialog(FormDialog):
             self.say(reason, "error")
             return
         if self.is_outgoing and (guarded := [entry.name for entry in saved if entry.is_read_only]):
-            self.say(tr("{name} is saved as read-only. To allow changes, edit the saved cluster.").format(name=guarded[0]), "error")
+            self.say(tr("The saved cluster {name} is marked read-only. Edit it to allow changes.").format(name=guarded[0]), "error")
             return
 
         def work(job: Job) -> None:

@@ -36,10 +36,10 @@ def controller_steps(cluster: ClusterModel, until_ms: float) -> tuple[str, list[
         return "", []
     _, ended, vacant, won, lost, read, pushed = succession(cluster.events, former.epoch)
     name = cluster.node_name(former.leader)
-    race = tr("{node} won against {ids}") if lost else tr("{node} won")
+    race = tr("{node} won the election against {ids}") if lost else tr("{node} won")
     losers = and_list(sorted({loss.node_id for loss in lost})) if lost else ""
     told = (
-        (tr("Session closed") if ended and not ended.is_expired else tr("Session expired"), ended, tr("of {node}").format(node=name)),
+        (tr("Session closed") if ended and not ended.is_expired else tr("Session expired"), ended, tr("for {node}").format(node=name)),
         (unmarked(tr("/controller deleted")), vacant, tr("brokers notified")),
         (tr("New election"), won, won and race.format(node=cluster.node_name(won.node_id), ids=losers)),
         (tr("Metadata loaded"), read, read and trn("{n} znode", "{n} znodes", read.znodes)),

@@ -27,7 +27,7 @@ BANDS: Final[tuple[Column[BandRow], ...]] = (
     Column(translatable("Epoch"), lambda entry: str(entry.band.epoch)),
     Column(translatable("From"), lambda entry: format_date(entry.band.start_ms)),
     Column(translatable("To"), lambda entry: format_date(entry.band.end_ms) if entry.band.end_ms >= 0 else ""),
-    Column(translatable("Duration ms"), lambda entry: f"{entry.band.length_ms(entry.now_ms):.1f}"),
+    Column(translatable("Duration (ms)"), lambda entry: f"{entry.band.length_ms(entry.now_ms):.1f}"),
 )
 
 

@@ -197,7 +197,10 @@ class FailoverView(TimeView):
             draw_text(
                 painter,
                 middle,
-                tr("Once a topic exists, this view shows each partition's leaders over time and any periods without a leader."),
+                tr(
+                    "Once you create a topic, this view shows which broker led each partition over time, including any periods "
+                    "without a leader."
+                ),
                 ui_font(),
                 theme.muted,
                 CENTRE,
@@ -217,7 +220,7 @@ class FailoverView(TimeView):
         title = (
             tr("Partition leadership, last {span}").format(span=span)
             if self.follows
-            else tr("Partition leadership, {span} until {time}").format(span=span, time=format_clock_second(self.right_ms))
+            else tr("Partition leadership, {span} ending at {time}").format(span=span, time=format_clock_second(self.right_ms))
         )
         words, is_bad = self._gap_words()
         font = ui_font(semibold=is_bad)
@@ -270,14 +273,14 @@ class FailoverView(TimeView):
         """Return a description of the worst interruption in the visible time range, and whether any interruption occurred."""
         gap, where = self._longest_gap()
         if where is not None:
-            return tr("longest time without a leader {span}").format(span=format_seconds(gap)), True
+            return tr("longest time without a leader: {span}").format(span=format_seconds(gap)), True
         right = self.right_ms
         gap = self.model.failover.longest_quorum_gap(right - self.span_ms, right)
         if gap > 0:
             return tr("no active controller for {span}").format(span=format_seconds(gap)), True
         wait = self.model.failover.longest_wait(right - self.span_ms, right, self._partitions)
         return (
-            (tr("longest replication stall {span}").format(span=format_seconds(wait)), True)
+            (tr("longest replication stall: {span}").format(span=format_seconds(wait)), True)
             if wait > 0
             else (tr("no leaderless periods"), False)
         )
@@ -435,8 +438,8 @@ class FailoverView(TimeView):
         for part in sections(start_ms, now, rest.waits, now):
             self._lay_out_section(sheet, rest.leader, part, y, affected)
         name = trn(
-            "{n} partition led by broker {id} the whole time",
-            "{n} partitions led by broker {id} the whole time",
+            "{n} partition with no leader change (broker {id})",
+            "{n} partitions with no leader change (broker {id})",
             len(rest.partitions),
             id=rest.leader,
         )

@@ -70,7 +70,7 @@ class LeadershipBands:
         0 if all of them stalled.
         """
         self._held.setdefault(fill, []).append(rect)
-        long = tr("{count} stalled for {seconds} s") if affected else tr("replication stalled {seconds} s")
+        long = tr("{count} stalled for {seconds} s") if affected else tr("replication stalled for {seconds} s")
         short = tr("stalled {seconds} s")
         seconds = _seconds(length_ms)
         texts = (

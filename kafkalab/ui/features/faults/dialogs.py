@@ -133,7 +133,7 @@ class JumpClockDialog(ChangeDialog):
     """Asks how far to shift a node's wall clock."""
 
     def __init__(self, context: WindowContext, node: Node) -> None:
-        note = tr("Only the wall clock jumps. Timers, sessions and timeouts are not affected.")
+        note = tr("Only the wall clock changes. Timers, sessions and timeouts are not affected.")
         super().__init__(context, tr("Set the clock on {name}").format(name=node.name), tr("Set the clock"), note, width=WIDTH)
         self._node_id = node.node_id
         self.seconds = _number(

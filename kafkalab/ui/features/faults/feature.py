@@ -34,7 +34,7 @@ _VERBS: Final = {
 _FAULTS: Final = (
     ("link.isolate", translatable("Isolate {node}…"), "lab.isolate({})"),
     ("link.cut", translatable("Cut traffic from {node}…"), "lab.cut({}, 2)"),
-    ("link.delay", translatable("Delay a link to {node}…"), "lab.delay({}, 2, 100)"),
+    ("link.delay", translatable("Add latency on a link to {node}…"), "lab.delay({}, 2, 100)"),
     ("link.slow", translatable("Slow down a link to {node}…"), "lab.slow({}, 2, 10000)"),
     ("link.lose", translatable("Drop packets on a link to {node}…"), "lab.lose({}, 2, 0.1)"),
     ("clock.jump", translatable("Set the clock on {node}…"), "lab.jump_clock({}, 3600)"),

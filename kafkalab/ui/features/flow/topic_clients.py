@@ -149,7 +149,7 @@ def _group(
         elif member.assignment:
             detail = tr("reads other topics")
         else:
-            detail = tr("waiting for an assignment") if group.is_rebalancing else tr("no partition left to assign")
+            detail = tr("waiting for an assignment") if group.is_rebalancing else tr("no partitions left to assign")
         name = _member_name(cluster, member)
         members.append(
             Consumer(

@@ -34,7 +34,7 @@ def _show_card(context: WindowContext, asked: TermAsked) -> None:
 
 def _related_link(context: WindowContext, term: GlossaryTerm) -> TermLead | None:
     if term.page:
-        return TermLead(tr("More in the manual"), partial(context.help_requested.emit, term.page))
+        return TermLead(tr("Read more in the manual"), partial(context.help_requested.emit, term.page))
     lessons = lessons_of(context)
     if not lessons.leads_to(term.lesson):
         return None

@@ -23,7 +23,7 @@ class RemoveMembersDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, group: Group) -> None:
         note = tr("The group rebalances without waiting for the session timeout. Consumers that are still running will rejoin.")
-        super().__init__(context, tr("Remove members of {group}").format(group=group.group_id), tr("Remove"), note)
+        super().__init__(context, tr("Remove members from {group}").format(group=group.group_id), tr("Remove"), note)
         self._group = group
         self.member = Chooser(tr("Member"))
         names = member_names({member.member_id: member_name(member) for member in group.members})
@@ -53,7 +53,7 @@ def ask_to_delete(context: WindowContext, group: Group) -> None:
     name, offsets = group.group_id, committed_offsets(group)
     if group.is_share_type:
         # Undo cannot restore a share group. Undo writes the saved offsets back, which would recreate the group as a consumer group.
-        note = tr("New members will start according to share.auto.offset.reset. No records are deleted. This cannot be undone.")
+        note = tr("New members will start at the position set by share.auto.offset.reset. No records are deleted. This cannot be undone.")
         confirm(
             context,
             call("delete_group", name),
@@ -62,10 +62,10 @@ def ask_to_delete(context: WindowContext, group: Group) -> None:
             tool=tool_lines.for_share_group(tool_lines.delete_group(name)),
         )
         return
-    note = tr("New consumers will start according to auto.offset.reset. No records are deleted, and Undo restores the offsets.")
+    note = tr("New consumers will start at the position set by auto.offset.reset. No records are deleted, and Undo restores the offsets.")
     undo = call("set_offsets", name, offsets) if offsets else None
     effect = trn(
-        "Deletes {group} with {n} committed offset.", "Deletes {group} with {n} committed offsets.", len(offsets), group=visible(name)
+        "Deletes {group} and its {n} committed offset.", "Deletes {group} and its {n} committed offsets.", len(offsets), group=visible(name)
     )
     confirm(context, call("delete_group", name), tr("Delete group"), effect, note=note, tool=tool_lines.delete_group(name), undo=undo)
 

@@ -98,15 +98,15 @@ def _diagnose_empty(cluster: ClusterModel, group: Group) -> Diagnosis | None:
     )
     if unread and not group.is_share_type:
         cause = tr(
-            "The lag does not include {partitions}, for which no offset has been committed. auto.offset.reset determines where consumers "
-            "start reading."
+            "The lag excludes partitions with no committed offset ({partitions}). For those partitions, auto.offset.reset determines "
+            "where consumers start reading."
         ).format(partitions=join_names(sorted(str(partition.topic_partition) for partition in unread)))
     return Diagnosis(headline if group.lag else tr("{group} has no members.").format(group=name), cause, tone=Tone.MUTED)
 
 
 def group_line(group: Group, now_ms: float) -> str:
     """A one-line summary of a group."""
-    coordinator = tr("coordinator: broker {id}, down") if group.is_orphaned else tr("coordinator: broker {id}")
+    coordinator = tr("coordinator: broker {id} (down)") if group.is_orphaned else tr("coordinator: broker {id}")
     idle = sum(not member.assignment for member in group.members)
     parts = [
         group.sign.word,

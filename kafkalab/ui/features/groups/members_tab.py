@@ -50,7 +50,7 @@ CHANGES: Final[tuple[Column[TimelineRow], ...]] = (
     Column(
         translatable("Change"), lambda row: row.headline.removeprefix(f"{row.link.name} ").removeprefix("is "), tone=lambda row: row.tone
     ),
-    Column(translatable("Why"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
+    Column(translatable("Reason"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
 )
 
 BESIDE_FROM: Final = 880
@@ -103,7 +103,7 @@ class GroupsView(StageView):
         self._lag_place.setContentsMargins(DOCK_PADDING, 0, DOCK_PADDING, 0)
 
         self._changes: TableModel[TimelineRow] = TableModel(CHANGES, lambda row: row.number, lambda row: row.link, self)
-        self._history = RowTable(self._changes, tr("Rebalances of this group"), widths=(106, 230))
+        self._history = RowTable(self._changes, tr("Group rebalances"), widths=(106, 230))
         self._history.horizontalHeader().setStretchLastSection(True)
         self._history.setMinimumHeight(4 * ROW_HEIGHT)
 
@@ -211,8 +211,8 @@ class GroupsView(StageView):
         self._arrange()
         self._lag_title.set_text(
             trn(
-                "Lag, last two minutes · now {n} record · {span}",
-                "Lag, last two minutes · now {n} records · {span}",
+                "Lag over the last 2 min · currently {n} record · {span}",
+                "Lag over the last 2 min · currently {n} records · {span}",
                 group.lag,
                 span=group.lag_time_words,
             )

@@ -285,7 +285,7 @@ class OffsetsTab(StageView):
     def _commit(self, reset: Reset, changes: Sequence[OffsetChange]) -> None:
         def finished(result: CommandResult) -> None:
             self._is_resetting = False
-            done = " · ".join([tr("{group} was reset").format(group=short_name(reset.group)), *_effects(changes)])
+            done = " · ".join([tr("Offsets for {group} were reset").format(group=short_name(reset.group)), *_effects(changes)])
             if not result.ok:
                 self._context.tell_failure(result)
                 return

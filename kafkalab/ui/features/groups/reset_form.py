@@ -104,7 +104,7 @@ class ResetForm(QWidget):
         """Fill the scope choices with the group's topics and individual partitions, and with any topics that the group has not consumed
         yet.
         """
-        scopes: dict[str, tuple[str | None, tuple[int, ...]]] = {tr("All group topics"): (None, ())}
+        scopes: dict[str, tuple[str | None, tuple[int, ...]]] = {tr("All consumed topics"): (None, ())}
         scopes |= {topic: (topic, ()) for topic, _ in partitions}
         scopes |= {f"{topic}:{number}": (topic, (number,)) for topic, number in partitions}
         scopes |= {topic: (topic, ()) for topic in other_topics}

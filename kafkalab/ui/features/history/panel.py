@@ -132,7 +132,7 @@ class ScenarioPanel(QWidget):
         if not self.stepper.is_at_end:
             verdict = "○", "muted", tr("Result")
         elif violation is None:
-            verdict = "✓", "ok", tr("The guarantee was upheld.")
+            verdict = "✓", "ok", tr("The guarantee held.")
         else:
             verdict = "✕", "error", tr("The guarantee was violated: {violation}").format(violation=violation)
         self.rows[-1].show_state(*verdict, is_current=self.stepper.is_at_end)

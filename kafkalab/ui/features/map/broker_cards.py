@@ -115,7 +115,7 @@ def _detail_text(node: Node) -> str:
     if node.logs is not None and node.logs.total:
         return logs_words(node.logs)
     if node.fenced and node.fenced_at_ms >= 0:
-        return tr("fenced {time}").format(time=format_clock(node.fenced_at_ms))
+        return tr("fenced at {time}").format(time=format_clock(node.fenced_at_ms))
     if node.is_down or node.state is NodeState.PAUSED:
         return tr("not fenced yet")
     if not node.hosts:

@@ -80,12 +80,12 @@ def legend_entries(layout: StageLayout, theme: Theme) -> Iterator[tuple[str, str
             yield f"{glyph} —", wire_colour(kind, theme), meaning
         yield "—", wire_colour("peer", theme), tr("replication")
     if has_controllers or not layout.hexes:
-        yield "", theme.text, tr("Each replica is labeled with its partition number, and each controller with its ID and high watermark.")
+        yield "", theme.text, tr("Each replica is labeled with its partition number. Each controller shows its ID and high watermark.")
     else:
         yield (
             "",
             theme.text,
-            tr("Each replica is labeled with its partition number, and each ZooKeeper session with the time until it expires."),
+            tr("Each replica is labeled with its partition number. Each ZooKeeper session shows the time left until it expires."),
         )
 
 

@@ -74,7 +74,7 @@ def draw_hexagon(painter: QPainter, place: HexPlace, model: ClusterModel, theme:
     leading = as_term(tr("leader · epoch {epoch}").format(epoch=model.quorum.epoch), "active-controller")
     words, tone = (leading, Tone.ACCENT) if is_leader else _role_text(model, member)
     if node.clock_offset_s:
-        words, tone = tr("{words} · ▲ clock").format(words=words), Tone.WARN
+        words, tone = tr("{words} · ▲ clock skew").format(words=words), Tone.WARN
     # At the edge of the view, move the text inwards so that it is not clipped.
     half = text_width(words, small) / 2 + 4
     below.moveCenter(QPointF(min(max(centre.x(), half), max(stage_width - half, half)), below.center().y()))

@@ -124,7 +124,7 @@ def _label(trouble: TroubledLink, course: Course) -> tuple[str, int]:
         if trouble.b == CLIENTS:
             words += " " + tr("clients")
         return (_with_arrow(words, course, arrow) if arrow else words), arrow
-    return ("✕ …" if trouble.is_cut else tr("differs")), 0
+    return ("✕ …" if trouble.is_cut else tr("asymmetric")), 0
 
 
 def _with_arrow(words: str, course: Course, arrow: int) -> str:

@@ -56,8 +56,8 @@ def broker_tip(model: ClusterModel, node_id: int) -> str:
         *(f"{fact.label}: {fact.value}" for fact in session_facts(model, node, model.now_ms)),
         logs_words(node.logs) if node.logs is not None else "",
         trn(
-            "{n} replica: {count} leading, {total} in sync",
-            "{n} replicas: {count} leading, {total} in sync",
+            "{n} replica: {count} as leader, {total} in sync",
+            "{n} replicas: {count} as leader, {total} in sync",
             node.hosts,
             count=format_count(node.leads),
             total=format_count(node.in_sync),
@@ -147,7 +147,7 @@ def client_tip(model: ClusterModel, key: str) -> str:
         throttling and f"{tr('throttling')}: {throttling}",
         trn("{n} connection · client id {ids}", "{n} connections · client id {ids}", len(client.connections), ids=", ".join(ids[:4]))
         + (" …" if len(ids) > 4 else ""),
-        tr("produces {produce_rate} · fetches {fetch_rate}").format(
+        tr("producing {produce_rate} · fetching {fetch_rate}").format(
             produce_rate=format_byte_rate(client.produce_rate), fetch_rate=format_byte_rate(client.fetch_rate)
         ),
         tr("last error: {last_error}").format(last_error=client.last_error) if client.last_error else "",

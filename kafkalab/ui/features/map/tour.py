@@ -285,8 +285,8 @@ class Tour(QDockWidget):
 
     def _brokers_text(self) -> TourWords:
         text = tr(
-            "A topic is split into partitions, and a record's key selects the partition. The partition's leader (★) appends the "
-            "record, and the followers on other brokers copy it."
+            "A topic is split into partitions, and a record's key determines which partition it goes to. The partition's leader (★) "
+            "appends the record, and the followers on other brokers copy it."
         )
         if (followed := self._flow.followed) is None:
             return TourWords(tr("Follow a record"), text, remark=tr("Send a record or click one to follow it."))
@@ -300,7 +300,7 @@ class Tour(QDockWidget):
     def _producers_text(self) -> TourWords:
         text = tr(
             "Kafka stores events, such as orders, as records in a topic. Producers, on the left, send the records to servers called "
-            "brokers.\n\nEach moving label is a real record and shows its key."
+            "brokers.\n\nEach moving label represents a real record and shows its key."
         )
         words, start = TourWords(tr("Producers write records"), text), self._context.registry["traffic.start"]
         if self._flow.topic or not start.isEnabled():
@@ -331,12 +331,12 @@ class Tour(QDockWidget):
     def _killed_zookeeper_mode_text(self, node: Node) -> TourWords:
         if node.is_down and node.fenced_at_ms >= node.since_ms:
             text = tr(
-                "The ZooKeeper session of {node} expired, and the controller detected that its znode was deleted. Leadership (★) "
-                "moved to in-sync replicas, and clients switch over automatically."
+                "The ZooKeeper session for {node} expired, and the controller detected that the broker's znode was deleted. "
+                "Leadership (★) moved to in-sync replicas. Clients switch to the new leaders automatically."
             )
             return TourWords(tr("New leaders were elected"), text.format(node=node.name))
         text = tr(
-            "The partitions that this broker led are unavailable for reads and writes. Failover starts when the broker's ZooKeeper "
+            "The partitions led by this broker are unavailable for reads and writes. Failover starts when the broker's ZooKeeper "
             "session expires."
         )
         return TourWords(tr("The broker is down"), text, remark=tr("The broker's card shows the time until its session expires."))
@@ -344,8 +344,8 @@ class Tour(QDockWidget):
     def _killed_text(self, node: Node) -> TourWords:
         if node.is_down and node.fenced_at_ms >= node.since_ms:
             text = tr(
-                "The controller fenced {node} because its heartbeats stopped. Leadership (★) moved to in-sync replicas, and "
-                "clients switch over automatically."
+                "The controller stopped receiving heartbeats from {node} and fenced it. Leadership (★) moved to in-sync replicas. "
+                "Clients switch to the new leaders automatically."
             )
             return TourWords(tr("New leaders were elected"), text.format(node=node.name))
         text = tr(

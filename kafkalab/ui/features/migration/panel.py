@@ -48,7 +48,7 @@ class MigrationPanel(StageView):
         self.zookeeper, self.kraft = _StoreCard(tr("ZooKeeper")), _StoreCard("KRaft")
         self.next, self.all, self.back = (
             ActionButton(context.registry[f"migration.{name}"], text=text)
-            for name, text in (("next", tr("Migrate one step")), ("all", tr("All steps…")), ("back", tr("Roll back")))
+            for name, text in (("next", tr("Run next step")), ("all", tr("Run all steps…")), ("back", tr("Roll back")))
         )
         self.next.setProperty("role", "primary")
         self.status = ElidedLabel("", "muted")

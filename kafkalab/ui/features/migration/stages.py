@@ -57,7 +57,7 @@ class MigrationOutline:
     def why_not_back(self) -> str:
         """The reason the migration cannot be rolled back right now, or an empty string if it can."""
         if self.is_final:
-            return tr("The migration is finalized. Metadata changes are no longer written to ZooKeeper.")
+            return tr("The migration has already been finalized. Metadata changes are no longer written to ZooKeeper.")
         return self._why_busy or ("" if self._modes.controllers else tr("The migration has not started."))
 
     @property
@@ -107,7 +107,7 @@ class MigrationOutline:
             return tr("Stores the metadata. One of the brokers acts as the controller.")
         if self._driver is None or self._driver.zookeeper_offset < 0:
             return tr("Stores a copy of the metadata, which may be missing the latest changes.")
-        text = tr("Synchronized up to offset {offset} of {latest}.")
+        text = tr("Synchronized up to offset {offset} (latest: {latest}).")
         return text.format(offset=self._driver.zookeeper_offset, latest=self._driver.kraft_offset)
 
     @property
@@ -172,7 +172,10 @@ class MigrationOutline:
             ),
             MigrationStage(
                 tr("Brokers restart in KRaft mode"),
-                tr("Brokers restart one at a time, once all partitions are in sync, and keep their logs. You can still roll back."),
+                tr(
+                    "Brokers restart one at a time and keep their logs. Each restart waits until all partitions are in sync. You "
+                    "can still roll back."
+                ),
                 converted == count,
                 share(converted),
             ),

@@ -104,7 +104,7 @@ def add_actions(context: WindowContext) -> None:
             partial(_restart_stopped_nodes, context),
             menu="Cluster",
             on=[LinkKind.CLUSTER],
-            tip=tr("Brokers start last so that the quorum is available."),
+            tip=tr("Brokers start last because they need the quorum to be available."),
             why_not=lambda: "" if any(node.is_down for node in cluster.nodes.values()) else tr("All nodes are running."),
         ),
     )

@@ -129,7 +129,7 @@ def _name_of(parameter: Parameter) -> str:
         "rule_id": tr("rule id"),
         "request_id": tr("request id"),
         "transactional_id": tr("transactional id"),
-        "from_nodes": tr("from nodes"),
+        "from_nodes": tr("sent by cluster nodes"),
         "delay_ms": tr("delay in ms"),
         "throttle_ms": tr("throttle time in ms"),
         "after_work": tr("after handling the request"),

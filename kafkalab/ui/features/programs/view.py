@@ -35,7 +35,7 @@ def _activity(program: ProgramStatus) -> str:
     topics = f"{spec.topic} [{assigned}]" if assigned else spec.topic
     if "copy_to" in spec.topics:
         return tr("copies {topics} to {topic}").format(topics=topics, topic=spec.text("copy_to"))
-    return tr("reads {topics} for {group}").format(topics=topics, group=spec.text("group.id"))
+    return tr("reads {topics} in group {group}").format(topics=topics, group=spec.text("group.id"))
 
 
 class ProgramsView(StageView):
@@ -104,7 +104,7 @@ class ProgramsView(StageView):
                 lambda program: program.report.buffered,
                 mono=True,
             ),
-            Column(tr("Average batch"), lambda program: batch_words(program.history), mono=True, tip=tr("Records per batch")),
+            Column(tr("Avg. batch size"), lambda program: batch_words(program.history), mono=True, tip=tr("Records per batch")),
         ]
         sentence = tr(
             "Add real producers and consumers to watch their buffers and batches or simulate crashes. You can also start from an example."

@@ -92,8 +92,8 @@ def _crash_text(program: ProgramStatus) -> str:
         )
     if program.spec.is_shared:
         return trn(
-            "The client last reported {n} acquired record. It was released to the other members when the connection closed.",
-            "The client last reported {n} acquired records. They were released to the other members when the connection closed.",
+            "The client last reported {n} acquired record. It was released for redelivery to other members when the connection closed.",
+            "The client last reported {n} acquired records. They were released for redelivery to other members when the connection closed.",
             program.report.buffered,
         )
     return trn(

@@ -64,7 +64,7 @@ class CompareDialog(FormDialog):
         rows = history.live.timeline
         middle = bisect_left(rows, shown_ms, key=lambda row: row.at_ms)
         named = {history.moment_of(row.at_ms): row.headline for row in rows[max(middle - EVENTS_AROUND, 0) : middle + EVENTS_AROUND]}
-        named[shown_ms] = tr("the time currently shown")
+        named[shown_ms] = tr("the time you are viewing")
         named[history.start_ms] = tr("the start of the recording")
         named[history.end_ms] = tr("now") if self._context.has_cluster else tr("the end of the recording")
         return sorted(pair for pair in named.items() if history.start_ms <= pair[0] <= history.end_ms)
@@ -72,7 +72,7 @@ class CompareDialog(FormDialog):
     def _compare(self) -> None:
         moments, history = (self.first.currentData(), self.second.currentData()), self._history
         if min(moments) < history.start_ms:
-            self.empty.set_sentence(tr("{time} is not in the recording.").format(time=format_clock(min(moments))))
+            self.empty.set_sentence(tr("{time} is outside the recording's time range.").format(time=format_clock(min(moments))))
             self.panel.set_rows([])
             return
         before, after = (Replay(history, at_ms).model for at_ms in moments)

@@ -50,7 +50,7 @@ def install(context: WindowContext) -> None:
             menu="View",
             order=26,
             submenu=tr("Time", "moving through it"),
-            tip=tr("Lists the leaders, ISRs, assignments, offsets and configs that differ"),
+            tip=tr("Shows changes in leaders, ISRs, assignments, offsets and configs"),
             why_not=why_not,
         ),
     )

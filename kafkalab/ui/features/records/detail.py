@@ -134,7 +134,7 @@ class RecordDetail(QWidget):
             self.tree.show_tree({HEADERS: self.detail.headers, BATCH: _batch_details(record)}.get(part, JsonNode("", "")))
             self._stack.setCurrentWidget(self.tree)
             note = {
-                VALUE: tr("The value is null. In a compacted topic this is a tombstone, which deletes its key."),
+                VALUE: tr("The value is null. In a compacted topic, this is a tombstone, which marks the key for deletion."),
                 KEY: tr("The record has no key."),
                 HEADERS: "" if record.headers else tr("The record has no headers."),
             }.get(part, "")

@@ -42,7 +42,7 @@ def install(context: WindowContext) -> None:
             menu="Records",
             on=TOPIC_KINDS,
             shortcut="Ctrl+R",
-            tip=tr("Browse and search the records of the topic"),
+            tip=tr("Browse and search the records in the topic"),
             why_not=lambda: "" if context.cluster.topics else tr("There are no topics yet."),
         ),
         Action(

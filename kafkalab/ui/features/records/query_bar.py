@@ -51,12 +51,12 @@ class QueryBar(QWidget):
         self.position = self._field(tr("Offset or time to start from"), tr("offset, 13:50, -2h"))
         self.position.setToolTip(
             tr(
-                "Enter an offset, a negative number (-100 for the last 100 records of each partition), or a time (13:50, -2h, "
+                "Enter an offset, a negative number (-100 for the last 100 records in each partition), or a time (13:50, -2h, "
                 "yesterday 9:00)"
             )
         )
         self.live = QCheckBox(tr("Live tail"))
-        self.live.setToolTip(tr("Add new records at the top as they are written"))
+        self.live.setToolTip(tr("Show new records at the top as they arrive"))
         self.search = self._field(tr("Search records"), tr("Search: text, /regex/, key = x, value.amount > 100"))
         self.search.setProperty("find", True)
         self.search.setClearButtonEnabled(True)

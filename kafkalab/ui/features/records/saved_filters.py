@@ -53,7 +53,7 @@ class SavedFilters(QPushButton):
         examples = menu.addMenu(tr("Examples"))
         for text in EXAMPLES:
             examples.addAction(text, partial(self._use, text))
-        menu.addAction(tr("How to search"), partial(self._context.show_help, "records.md#search"))
+        menu.addAction(tr("Search help"), partial(self._context.show_help, "records.md#search"))
         return menu
 
     def _use(self, text: str) -> None:

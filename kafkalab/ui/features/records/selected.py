@@ -71,10 +71,10 @@ class SelectedRecord(QObject):
     def fill_menu(self, menu: QMenu) -> None:
         registry = self._context.registry
         menu.addActions([registry[RESEND], registry["records.export"]])
-        menu.addAction(tr("Open in a window"), self.open_window)
+        menu.addAction(tr("Open in a new window"), self.open_window)
         menu.addSeparator()
         menu.addAction(tr("Show only records with this key"), partial(self._with_detail, self._filter_by_key))
-        menu.addAction(tr("Show partition from this offset"), partial(self._with_detail, self._show_partition))
+        menu.addAction(tr("Browse partition from this offset"), partial(self._with_detail, self._show_partition))
         menu.addSeparator()
         menu.addAction(tr("Copy key"), partial(self._copy_text, "key"))
         menu.addAction(tr("Copy value"), partial(self._copy_text, "value"))

@@ -137,9 +137,9 @@ class RecordsView(StageView):
         whole = replace(query, filter="", start=Start.OLDEST)
         name = query.topic if query.partition is None else f"{query.topic}-{query.partition}"
         is_part = query.start in (Start.OFFSET, Start.TIME)
-        sources = [RecordSource(tr("All records of {name}").format(name=name), query.topic, 0 if is_part else total, partial(_read, whole))]
+        sources = [RecordSource(tr("All records in {name}").format(name=name), query.topic, 0 if is_part else total, partial(_read, whole))]
         if query.filter or is_part:
-            title = tr("All search results") if query.filter else tr("All records from the chosen offset or time")
+            title = tr("All search results") if query.filter else tr("All records starting at the selected offset or time")
             sources.insert(0, RecordSource(title, query.topic, total, partial(_read, query)))
         if ranges := [
             range(self.records.number(row_range.start), self.records.number(row_range.stop)) for row_range in self.table.selected_ranges()
@@ -208,7 +208,7 @@ class RecordsView(StageView):
         self.progress.setValue(PROGRESS_STEPS * status.passed // max(1, status.total))
         self.progress.setVisible(status.is_busy)
         self.stop.setVisible(status.is_busy)
-        self.rest.setText(tr("Search the rest") if query and query.filter else tr("Read all"))
+        self.rest.setText(tr("Continue searching") if query and query.filter else tr("Read all"))
         self.rest.setVisible(status.has_more and not status.is_busy and not status.is_full)
         newer = self._newer_offsets()
         self.again.setText(trn("Reload ({n} newer)", "Reload ({n} newer)", newer) if newer > 0 else tr("Reload"))

@@ -24,15 +24,14 @@ STANDINGS: Final = {
         "✕",
         translatable("aborted"),
         "error",
-        translatable("This record's transaction was aborted. Consumers with read_committed skip the record."),
+        translatable("This record's transaction was aborted. Consumers that use read_committed skip the record."),
     ),
     Standing.UNDECIDED: StandingWords(
         "○",
         translatable("undecided"),
         "warn",
         translatable(
-            "This transaction or an earlier transaction was still open when the record was read. Reload to see whether the record "
-            "was committed."
+            "When this record was read, its transaction (or an earlier one) was still open. Reload to see whether the record was committed."
         ),
     ),
     Standing.CONTROL: StandingWords(
@@ -63,7 +62,7 @@ def summary(query: RecordQuery, status: Status, *, is_in_time_order: bool = True
     if query.start is Start.TIME:
         parts.append(tr("from {time}").format(time=format_time(query.position).removesuffix(".000")))
     if not is_in_time_order:
-        parts.append(tr("ordered by offset in each partition, not by time"))
+        parts.append(tr("ordered by offset within each partition, not by time"))
     if status.compacted:
         parts.append(trn("{n} offset removed by compaction", "{n} offsets removed by compaction", status.compacted))
     if status.deleted:

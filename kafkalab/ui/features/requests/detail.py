@@ -127,7 +127,7 @@ class RequestDetail(QWidget):
     def _show_bytes(self, side: int) -> None:
         self._side, message = side, self.messages[side]
         self.bytes.set_data(message.data, message.gaps)
-        self._remarks[-1].set_text("" if not message.data else tr("of the request") if side == REQUEST else tr("of the response"))
+        self._remarks[-1].set_text("" if not message.data else tr("(request)") if side == REQUEST else tr("(response)"))
 
     def _highlight_bytes(self, side: int, node: FieldNode) -> None:
         self.trees[1 - side].clearSelection()

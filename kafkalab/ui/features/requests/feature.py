@@ -74,7 +74,9 @@ class _Requests:
     def heading(self) -> Heading:
         if (snapshot := self._snapshot) is None or not snapshot.capacity_bytes or self._context.is_past:
             return Heading(tr("Requests"))
-        size = tr("{used} of {size} captured").format(used=format_bytes(snapshot.size_bytes), size=format_bytes(snapshot.capacity_bytes))
+        size = tr("capture buffer: {used} of {size}").format(
+            used=format_bytes(snapshot.size_bytes), size=format_bytes(snapshot.capacity_bytes)
+        )
         return Heading(tr("Requests"), (size, tr("including inter-node requests") if snapshot.has_nodes else ""))
 
     def _on_snapshot(self, snapshot: Snapshot) -> None:
@@ -125,13 +127,13 @@ class _Requests:
             (
                 "requests.follow_rebalance",
                 tr("Follow rebalance"),
-                tr("Shows the requests of all members during the current or most recent rebalance"),
+                tr("Shows the requests that all members sent during the current or most recent rebalance"),
                 tr("Select a request from a group member, such as JoinGroup or Heartbeat."),
             ),
             (
                 "requests.follow_transaction",
                 tr("Follow transaction"),
-                tr("Shows the transaction's requests up to the commit or abort"),
+                tr("Shows all requests in the transaction until it commits or aborts"),
                 tr("Select a request with a transactional id."),
             ),
         ):

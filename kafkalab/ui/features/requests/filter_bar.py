@@ -30,7 +30,7 @@ EXAMPLES: Final = {
     "client:*": translatable("A client ID"),
     "topic:*": translatable("A topic"),
     "group:*": translatable("A group"),
-    "acks=0": translatable("Any field of a request or response"),
+    "acks=0": translatable("Any field in a request or response"),
     "record:*": translatable("Text in a key or value"),
 }
 """Example filters. If an example ends with ``*``, the ``*`` is selected on insertion so that the user can type over it."""
@@ -68,7 +68,7 @@ class FilterBar(QWidget):
         self.field.returnPressed.connect(self.filter_changed)
         self.examples = QPushButton(tr("Examples") + " ▾")
         self.examples.clicked.connect(lambda: self.examples_menu().popup(self.examples.mapToGlobal(self.examples.rect().bottomLeft())))
-        self.back = QPushButton("← " + tr("Back to all"))
+        self.back = QPushButton("← " + tr("All requests"))
         self.title = ElidedLabel("", "strong")
         self.forms = QButtonGroup(self)
         self.forms.addButton(segment_button(tr("List")), 0)

@@ -131,7 +131,7 @@ def fill_application_menu(context: WindowContext, menu: QMenu, name: str) -> Non
     clients = {_client_title(entry): entry for entry in _active_clients(cluster, name)}
     if len(clients) > 1:
         menu.addSeparator()
-        submenu = menu.addMenu(tr("Only one client"))
+        submenu = menu.addMenu(tr("Specific client"))
         for title, entry in clients.items():
             fill_menu(context, submenu.addMenu(caption(title)), of_client(cluster, entry))
 

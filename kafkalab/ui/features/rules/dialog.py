@@ -34,7 +34,7 @@ _EFFECTS: Final[Mapping[Effect, tuple[str, Mapping[str, Any]]]] = {
     Effect.DELAY: (translatable("Delay the request"), {"delay_ms": 1}),
     Effect.THROTTLE: (translatable("Throttle the connection"), {"throttle_ms": 1}),
     Effect.CLOSE: (translatable("Close the connection"), {"close": True}),
-    Effect.HOLD: (translatable("Hold the request until released"), {"hold": True}),
+    Effect.HOLD: (translatable("Hold the request until you release it"), {"hold": True}),
     Effect.CORRUPT: (translatable("Corrupt a fetched batch"), {"corrupt": True}),
     Effect.EXPIRE: (translatable("Expire the member's session"), {"expire": True}),
     Effect.FENCE: (translatable("Fence the producer"), {"fence": True}),
@@ -65,7 +65,7 @@ class RuleDialog(ChangeDialog):
         self._is_built = False
         self.form.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.AllNonFixedFieldsGrow)
         self._add_conditions(start)
-        self.then = self._chooser(tr("Then"))
+        self.then = self._chooser(tr("Action"))
         self.error = self._chooser(tr("Error"))
         self.duration = self._number(tr("Duration"), 1, 1_000)
         self.duration.setSuffix(" ms")

@@ -67,7 +67,7 @@ def load_subject(address: RegistryAddress, name: str) -> Subject:
     registry, path = registry_at(address), quote(name, safe="", errors="replace")
     active = _numbers(registry.request("GET", f"/subjects/{path}/versions"))
     if not active:
-        raise FormatError(translatable("The subject {subject} has no versions.").format(subject=name))
+        raise FormatError(translatable("Subject {subject} has no versions.").format(subject=name))
     versions = active | _numbers(registry.request("GET", f"/subjects/{path}/versions?deleted=true"))
     config = registry.request("GET", f"/config/{path}?defaultToGlobal=true") or registry.request("GET", "/config")
     level_name = config.get("compatibilityLevel") if isinstance(config, dict) else None

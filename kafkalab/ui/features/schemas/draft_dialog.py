@@ -19,7 +19,7 @@ class DraftDialog(FormDialog):
             "Edit or paste a schema to check its compatibility. The check uses the schema type and references of the latest version. The "
             "schema is not registered."
         )
-        super().__init__(context.window, tr("Check a draft for {subject}").format(subject=subject.name), note=note, width=760)
+        super().__init__(context.window, tr("Check a draft schema for {subject}").format(subject=subject.name), note=note, width=760)
         self._subject = subject
         self._check = LatestCheck(self, context.jobs, self._run)
         self.editor, self.view = schema_editor(tr("Draft schema"), is_read_only=False), ReportView()

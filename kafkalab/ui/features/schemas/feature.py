@@ -93,7 +93,7 @@ class SchemasPage:
             ),
             Action(
                 "schemas.check",
-                tr("Check a draft…"),
+                tr("Check a draft schema…"),
                 self._check_draft,
                 only_shows=True,
                 tip=tr("Checks whether a schema is compatible with the selected subject, without registering it."),
@@ -106,7 +106,7 @@ class SchemasPage:
                 on=[LinkKind.TOPIC],
                 is_offered=lambda: self._is_in_use() and bool(context.topic),
             ),
-            Action("registry.port", tr("Choose the registry's port…"), self._choose_port, menu="Records", on=[SCHEMAS]),
+            Action("registry.port", tr("Change registry port…"), self._choose_port, menu="Records", on=[SCHEMAS]),
             Action(
                 "registry.address",
                 tr("Connect to a schema registry…"),
@@ -188,7 +188,7 @@ class SchemasPage:
         if link.name != SCHEMAS or (level := cluster.schema_registry) is None:
             return None
         if level.failure:
-            retry = NoticeAction(tr("Choose the registry's port…"), "registry.port", link)
+            retry = NoticeAction(tr("Change registry port…"), "registry.port", link)
             return Diagnosis(tr("The schema registry is not running."), tr_message(level.failure), (retry,), Tone.ERROR)
         diagnoses = []
         for finding in standing(cluster):

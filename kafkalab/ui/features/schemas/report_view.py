@@ -24,8 +24,8 @@ _COMPATIBLE: Final = {
     Direction.FORWARD: translatable("Forward compatible: the old schema can read new records."),
 }
 _INCOMPATIBLE: Final = {
-    Direction.BACKWARD: translatable("Not backward compatible: the new schema cannot read all records written with version {version}."),
-    Direction.FORWARD: translatable("Not forward compatible: version {version} cannot read all records written with the new schema."),
+    Direction.BACKWARD: translatable("Not backward compatible: the new schema cannot read some records written with version {version}."),
+    Direction.FORWARD: translatable("Not forward compatible: version {version} cannot read some records written with the new schema."),
 }
 
 

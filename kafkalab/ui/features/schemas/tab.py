@@ -140,7 +140,7 @@ class SubjectsTab(QWidget):
         rows = self.subjects.model.rows
         name = next((name for name in (*self._wanted, self.subjects.current) if name and name in rows), rows[0] if rows else "")
         if self._wanted and name not in self._wanted:
-            self._context.tell(tr("The subject {subject} has no versions.").format(subject=self._wanted[0]))
+            self._context.tell(tr("Subject {subject} has no versions.").format(subject=self._wanted[0]))
         self._wanted, self._is_updating = (), True
         self.subjects.select_key(name)
         self._is_updating = False

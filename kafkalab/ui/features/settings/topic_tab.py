@@ -34,7 +34,7 @@ _SEGMENTS: Final[tuple[Column[SegmentForecast], ...]] = (
     Column(translatable("Size"), lambda row: format_bytes(row.segment.size_bytes), lambda row: row.segment.size_bytes, mono=True),
     Column(translatable("Newest record"), lambda row: format_time(row.segment.max_timestamp), tone=lambda _: Tone.MUTED),
     Column(
-        translatable("Without the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
+        translatable("Before the change"), lambda row: "" if row.changed == row.present else row.present.words, tone=lambda _: Tone.MUTED
     ),
 )
 

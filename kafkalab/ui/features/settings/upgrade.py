@@ -17,7 +17,7 @@ from kafkalab.ui.widgets.form import FormDialog
 
 _GAINS: Final = {
     ("metadata.version", 32): translatable("ACLs for IP address ranges"),
-    ("metadata.version", 33): translatable("removed controllers are unregistered"),
+    ("metadata.version", 33): translatable("unregistration of removed controllers"),
     ("eligible.leader.replicas.version", 1): translatable("safe leader election from outside the ISR"),
     ("group.version", 1): translatable("the KIP-848 consumer protocol"),
     ("share.version", 1): translatable("share groups"),

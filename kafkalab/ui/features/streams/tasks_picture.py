@@ -70,7 +70,7 @@ def task_cards(words: ApplicationWords, now_ms: float) -> list[TaskCard]:
     tasks = {(part.subtopology_id, number) for part in application.facts.subtopologies for number in range(part.tasks)}
     idle = task_names(tasks.difference(*(instance.active for instance in instances)))
     waiting = TaskCard(
-        tr("No instance"),
+        tr("Unassigned"),
         tr("These tasks are waiting to be assigned.") if cards else tr("The application is not running."),
         Tone.WARN,
         idle,

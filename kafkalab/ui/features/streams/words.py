@@ -37,7 +37,7 @@ def coarseness(application: StreamsApplication) -> str:
     return (
         ""
         if application.facts.processors
-        else tr("The application has not reported its processors to the coordinator. Only Kafka 4.4 and later clients report them.")
+        else tr("The application has not reported its processors to the coordinator. This requires a Kafka 4.4 or later client.")
     )
 
 
@@ -85,7 +85,7 @@ class ApplicationWords:
         if node.kind == "store":
             if restores := self.restores_of(node):
                 share = f"{int(min(map(self.progress, restores)) * 100)} %"
-                return trn("restoring in {n} task · {share}", "restoring in {n} tasks · {share}", len(restores), share=share)
+                return trn("{n} task restoring · {share}", "{n} tasks restoring · {share}", len(restores), share=share)
             return tr("store") if self._graph.nodes[node] else tr("store without a changelog")
         if node.kind == "sink" and node not in self._starts:
             return tr("sink with dynamic topic routing")

@@ -31,7 +31,7 @@ def add_cleaning_actions(context: WindowContext, why_no_topic: Callable[[], str]
         return [replica for replica in replicas if replica.node_id in nodes and not nodes[replica.node_id].is_down]
 
     def why_not() -> str:
-        return why_no_topic() or ("" if running_replicas() else tr("No broker with a replica is running."))
+        return why_no_topic() or ("" if running_replicas() else tr("None of the brokers that host a replica is running."))
 
     def run(command: str) -> None:
         context.order(call(command, context.topic, partition()))

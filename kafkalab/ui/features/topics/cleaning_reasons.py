@@ -76,9 +76,7 @@ def _active(replica: Replica, facts: CleanerFacts, now_ms: float) -> str:
     if left_ms > CENTURY_MS:
         text = tr("The active segment is never cleaned; it rolls at {size} (segment.bytes).")
     else:
-        text = tr(
-            "The active segment is never cleaned. It will roll when it reaches {size}, or on the first write at least {span} from now."
-        )
+        text = tr("The active segment is never cleaned. It will roll when it reaches {size}, or on the first write after another {span}.")
     return text.format(size=format_bytes(replica.retention.segment_bytes), span=plain_span(left_ms))
 
 

@@ -35,7 +35,7 @@ REPLICAS: Final[tuple[Column[ReplicaRow], ...]] = (
     Column(translatable("Log end offset"), lambda row: str(row.replica.log_end_offset)),
     Column(translatable("High watermark"), lambda row: str(row.partition.high_watermark)),
     Column(translatable("Lag"), lambda row: str(row.replica.lag)),
-    Column(translatable("Size bytes"), lambda row: str(row.replica.size_bytes) if row.replica.size_bytes >= 0 else ""),
+    Column(translatable("Size (bytes)"), lambda row: str(row.replica.size_bytes) if row.replica.size_bytes >= 0 else ""),
     Column(translatable("Segments"), lambda row: str(row.replica.segments) if row.replica.segments >= 0 else ""),
     Column(translatable("Offsets"), lambda row: row.offsets),
 )

@@ -131,7 +131,7 @@ class _TopicActions:
                 partial(context.show_field, TOPIC, "settings"),
                 menu="Topic",
                 on=[LinkKind.TOPIC],
-                tip=tr("View and edit the topic's configs, and see which segments retention deletes next."),
+                tip=tr("View and edit the topic's configs, and see which segments the retention policy will delete next."),
                 why_not=self._why_no_topic,
             )
         )

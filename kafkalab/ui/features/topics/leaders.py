@@ -93,7 +93,7 @@ def add_leader_actions(context: WindowContext) -> None:
             lambda: why_not(_why_no_cancel) or context.gateway.do(asked("reassign", None)),
             menu="Topic",
             on=_KINDS,
-            tip=tr("Restores the original replicas and removes any replicas that were being added."),
+            tip=tr("Restores the original replica assignment and removes any replicas that were being added."),
             why_not=partial(why_not, _why_no_cancel),
         ),
     )

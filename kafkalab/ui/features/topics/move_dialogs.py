@@ -50,7 +50,7 @@ class PlannedMove(NamedTuple):
 _MOVES: Final[tuple[Column[PlannedMove], ...]] = (
     Column(translatable("Partition"), lambda row: str(row.partition), name=True),
     Column(translatable("Brokers"), lambda row: " → ".join(", ".join(map(str, ids)) for ids in (row.old, row.new)), mono=True),
-    Column(translatable("To copy"), lambda row: format_bytes(row.copied_bytes), lambda row: row.copied_bytes, mono=True),
+    Column(translatable("Data to copy"), lambda row: format_bytes(row.copied_bytes), lambda row: row.copied_bytes, mono=True),
 )
 
 
@@ -133,7 +133,7 @@ class MoveDialog(ChangeDialog):
             if (fastest := max(written.values())) >= rate:
                 lines.append(
                     "▲ "
-                    + tr("Producers are writing {rate}, so the reassignment will never finish with this throttle.").format(
+                    + tr("Producers are writing at {rate}, so the reassignment will never finish with this throttle.").format(
                         rate=format_byte_rate(fastest)
                     )
                 )

@@ -31,7 +31,8 @@ class AddPartitionsDialog(ChangeDialog):
 
     def __init__(self, context: WindowContext, topic: str) -> None:
         note = tr(
-            "Existing records are not moved, so ordering is lost for keys that map to a different partition. Partitions cannot be removed."
+            "Existing records are not moved, so ordering is not preserved for keys that now map to a different partition. You cannot "
+            "remove partitions later."
         )
         super().__init__(context, tr("Add partitions to {topic}").format(topic=topic), tr("Add partitions"), note)
         self._topic, self._count = topic, len(context.cluster.topics[topic].partitions)

@@ -50,7 +50,7 @@ def _chip_tone(broker: int, partition: Partition) -> Tone:
 
 def _preferred(partition: Partition) -> str:
     return "".join(
-        str(broker_id) if broker_id == partition.leader else "▲ " + tr("{broker}, not leading").format(broker=broker_id)
+        str(broker_id) if broker_id == partition.leader else "▲ " + tr("{broker} (not the leader)").format(broker=broker_id)
         for broker_id in partition.replica_ids[:1]
     )
 

@@ -34,7 +34,7 @@ class SegmentRow:
 
 ACTIVE: Final = translatable("active")
 COMPACTED: Final = translatable("compacted")
-PARTLY_COMPACTED: Final = translatable("partly compacted")
+PARTLY_COMPACTED: Final = translatable("partially compacted")
 DIRTY: Final = translatable("to be compacted")
 CLOSED: Final = translatable("closed")
 
@@ -100,7 +100,7 @@ SEGMENT_COLUMNS: Final = (
         translatable("Deleted"),
         lambda row: str(row.fate),
         lambda row: row.fate.due_ms,
-        tip=translatable("When the segment will be deleted and by which config, or the reason why it is retained"),
+        tip=translatable("When the segment will be deleted and which config applies, or why the segment is retained"),
         detail=lambda row: row.fate.reason(),
     ),
     Column[SegmentRow](
@@ -108,7 +108,7 @@ SEGMENT_COLUMNS: Final = (
         lambda row: format_offset(row.offsets),
         lambda row: row.offsets,
         mono=True,
-        tip=translatable("The number of offsets in the segment. Compacted segments have fewer records"),
+        tip=translatable("The number of offsets in the segment. A compacted segment can have fewer records than offsets"),
     ),
     Column[SegmentRow](
         translatable("Newest record"),

@@ -51,7 +51,7 @@ def parse_configs(text: str) -> tuple[dict[str, str], str]:
             continue
         key, equals, value = line.partition("=")
         if not equals or not key.strip():
-            return configs, tr("Line {number} is not key=value: {line}").format(number=number, line=line)
+            return configs, tr("Line {number} is not in key=value format: {line}").format(number=number, line=line)
         configs[key.strip()] = value.strip()
     return configs, ""
 
@@ -130,11 +130,11 @@ def ask_to_delete(context: WindowContext, name: str) -> None:
     readers = sorted(group.group_id for group in context.cluster.groups.values() if any(tp.topic == name for tp in group.partitions))
     replicas = trn("{n} replica", "{n} replicas", topic.replication_factor)
     consequences = [
-        trn("{n} partition with {replicas} each", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
+        trn("{n} partition with {replicas}", "{n} partitions with {replicas} each", len(partitions), replicas=replicas),
         ("≤ " if count.is_upper_bound else "")
         + trn("{n} record, {size} on disk", "{n} records, {size} on disk", records, size=format_bytes(size)),
     ]
     if readers:
-        consequences.append(tr("committed offsets of the groups that read it: {groups}").format(groups=join_names(readers)))
+        consequences.append(tr("the topic's committed offsets for these groups: {groups}").format(groups=join_names(readers)))
     effect = "\n".join([tr("This deletes:"), *(f"·  {consequence}" for consequence in consequences)])
     confirm(context, call("delete_topic", name), tr("Delete topic"), effect, note=tr("This cannot be undone."), name=name)

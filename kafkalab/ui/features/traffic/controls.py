@@ -99,7 +99,12 @@ class TrafficControls(QWidget):
     def show_status(self, status: WorkloadStatus | None) -> None:
         """Show the demo traffic status. ``status`` is None if the traffic has never been started."""
         if status is None:
-            self._counters.setText(tr("Runs real clients over TCP on a demo topic: one producer of keyed records and two consumer groups."))
+            self._counters.setText(
+                tr(
+                    "Runs a producer and two consumer groups on a demo topic. They are real clients that send and receive keyed "
+                    "records over TCP."
+                )
+            )
             return
         if not self._settle.isActive() and not self._rate.hasFocus() and not self._slider.isSliderDown():
             with QSignalBlocker(self._rate), QSignalBlocker(self._slider):

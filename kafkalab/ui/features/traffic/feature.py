@@ -37,7 +37,7 @@ class SampleTraffic(QObject):
                 order=30,
                 on=on,
                 shortcut="Ctrl+T",
-                tip=tr("Runs one producer of keyed records and two consumer groups on a demo topic."),
+                tip=tr("Writes keyed records to a demo topic with one producer and reads them with two consumer groups."),
                 label=lambda: tr("Stop demo traffic") if gateway.workload_running else tr("Start demo traffic"),
                 why_not=self._why_no_toggle,
             ),
@@ -49,7 +49,7 @@ class SampleTraffic(QObject):
                 bar="Cluster",
                 order=30,
                 on=on,
-                tip=tr("Sets the rate and acks of the producer"),
+                tip=tr("Sets the producer's send rate and acks setting"),
             ),
         )
         self._stop_reason = ""

@@ -104,6 +104,6 @@ class ExportDialog(RecordsDialog):
         self._replaced = path if path is not None and os.path.exists(path) else None
         self.submit_button.setText(tr("Export") if self._replaced is None else tr("Replace"))
         if self._replaced is None:
-            self.say(tr("The file contains complete records and can be imported again."))
+            self.say(tr("The file will contain complete records, so you can import it later."))
         else:
             self.say(tr("{name} already exists and will be replaced when the export completes.").format(name=self._replaced.name), "warn")

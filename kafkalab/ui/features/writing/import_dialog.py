@@ -30,8 +30,8 @@ from kafkalab.ui.widgets.format_chooser import FormatChooser
 _LAYOUTS: Final = {
     RowLayout.AUTO: translatable("Automatic"),
     RowLayout.RECORDS: translatable("Records with key and value"),
-    RowLayout.VALUES: translatable("Each object or row is a value"),
-    RowLayout.LINES: translatable("Each line is a value"),
+    RowLayout.VALUES: translatable("One value per object or row"),
+    RowLayout.LINES: translatable("One value per line"),
 }
 _ENCODINGS: Final = {
     "utf-8": "UTF-8, UTF-16",
@@ -45,7 +45,7 @@ _DELIMITERS: Final = {
     ",": translatable("Comma"),
     ";": translatable("Semicolon"),
     "\t": translatable("Tab character"),
-    "|": translatable("Vertical bar"),
+    "|": translatable("Pipe (|)"),
     ":": translatable("Colon"),
     " ": translatable("Space character"),
 }
@@ -91,7 +91,9 @@ class ImportDialog(BulkDialog):
         self.form.addRow(tr("File"), row_of(self.file, self.again_button))
         self.form.addRow(tr("Content"), row_of(self.layout_chooser, tr("Encoding"), self.encoding))
         self.form.addRow(tr("Delimiter"), row_of(self.delimiter, tr("Header row"), self.header, tr("Column names"), self.column_names))
-        self.form.addRow(tr("Keys as"), row_of(self.key_format, tr("Values as"), self.value_format, tr("Records per second"), self.rate))
+        self.form.addRow(
+            tr("Key format"), row_of(self.key_format, tr("Value format"), self.value_format, tr("Records per second"), self.rate)
+        )
         self.form.addRow(" ", self._records_row)
         self.form.addRow(tr("Key from field"), self._values_row)
         self.reading = label("", "muted", wrap=True)

@@ -69,7 +69,7 @@ class WriteDialog(SendingDialog):
             text = tr("Written to {topic}, partition {partition}, at offset {offset}.")
             return text.format(topic=producer.topic, partition=partition, offset=format_offset(offset))
         if producer.in_doubt:
-            return tr("The record may have been stored. If you send it again unchanged, it is stored only once.")
+            return tr("The record may already have been written. Resending it unchanged will not create a duplicate.")
         return tr("Nothing was written.")
 
 
@@ -81,7 +81,7 @@ class ResendDialog(WriteDialog):
         self._original = original
         self._is_partition_chosen = False
         self.setWindowTitle(tr("Edit and resend"))
-        text = tr("A copy of {topic}, partition {partition}, offset {offset}. The original stays in the log.")
+        text = tr("This is a copy of the record in {topic}, partition {partition}, at offset {offset}. The original stays in the log.")
         self.say(text.format(topic=original.topic, partition=original.partition, offset=format_offset(original.offset)))
         record = self.record
         self.keep_timestamp = QCheckBox(tr("Keep the original"))

@@ -48,9 +48,7 @@ class ZnodeTree(RowTable):
         self.watches: dict[str, list[WatchFacts]] = {}
         columns: tuple[Column[ZnodeRow], ...] = (
             Column(translatable("Znode"), lambda row: row.name, tone=self._tone, detail=lambda row: row.path, name=True),
-            Column(
-                translatable("Owner"), self._owner, tip=translatable("An ephemeral znode is deleted when the session of its owner ends.")
-            ),
+            Column(translatable("Owner"), self._owner, tip=translatable("An ephemeral znode is deleted when its owner's session ends.")),
             Column(
                 translatable("Version"), lambda row: format_count(self._znode(row).version), lambda row: self._znode(row).version, mono=True
             ),

@@ -169,7 +169,7 @@ class ZooKeeperView(StageView):
             ),
         ]
         if znode.owner:
-            lines.append(tr("ephemeral: deleted when the session of {owner} ends").format(owner=self._cluster.session_owner(znode.owner)))
+            lines.append(tr("ephemeral: deleted when {owner}'s session ends").format(owner=self._cluster.session_owner(znode.owner)))
         for on_children, text in ((False, tr("watched by {names}")), (True, tr("its children are watched by {names}"))):
             if ids := {watch.session_id for watch in self.tree.watches.get(path, ()) if watch.on_children == on_children}:
                 lines.append(text.format(names=join_names(sorted(map(self._cluster.session_owner, ids)))))

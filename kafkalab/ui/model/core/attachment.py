@@ -25,4 +25,4 @@ def why_read_only(attachment: Attachment | None) -> str:
     """Return the reason the cluster is read-only, or an empty string if changes are allowed."""
     if attachment is None or not attachment.is_read_only:
         return ""
-    return tr("This cluster is attached read-only. To allow changes, edit it on the Clusters page.")
+    return tr("This cluster is attached in read-only mode. To allow changes, edit its settings on the Clusters page.")

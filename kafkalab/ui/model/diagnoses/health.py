@@ -67,7 +67,7 @@ def judge(
         return Health(HealthLevel.STARTING, tr("Starting · replicas catching up"), Link.cluster(), **counts)
     culprit = trouble[0].link if trouble else None
     if leaderless and unaware == len(leaderless):
-        text = trn("Degraded · {n} partition awaiting its leader", "Degraded · {n} partitions awaiting their leaders", unaware)
+        text = trn("Degraded · {n} partition waiting for its leader", "Degraded · {n} partitions waiting for their leaders", unaware)
         return Health(HealthLevel.DEGRADED, text, Link.of_partition(*min(leaderless)), **counts)
     if leaderless:
         text = trn("Offline · {n} partition has no leader", "Offline · {n} partitions have no leader", len(leaderless))

@@ -148,7 +148,7 @@ def _majority_lost_text(nodes: Sequence[Node], out: Sequence[Node], quorum: Quor
             needed=len(voters) // 2 + 1, total=len(voters)
         )
     return trn(
-        "{count} of {n} controller still form a quorum.", "{count} of {n} controllers still form a quorum.", len(voters), count=count
+        "{count} of {n} controller still forms a quorum.", "{count} of {n} controllers still form a quorum.", len(voters), count=count
     )
 
 
@@ -261,8 +261,8 @@ def _worst_impact_text(health: Health, costs: Costs, *, include_under_replicated
         )
     if costs.unreached:
         return trn(
-            "Clients cannot reach the leader of {n} partition, so its reads and writes time out.",
-            "Clients cannot reach the leader of {n} partitions, so their reads and writes time out.",
+            "Clients cannot reach the leader for {n} partition, so reads and writes on that partition time out.",
+            "Clients cannot reach the leaders for {n} partitions, so reads and writes on those partitions time out.",
             costs.unreached,
         )
     if costs.below_min_isr:
@@ -323,7 +323,7 @@ def _recovery_text(outages: Sequence[Outage]) -> str:
         return tr("New leaders were elected after {span}; writes resumed after {last}.").format(span=span, last=last)
     if worst.first_client == worst.last_client:
         return tr(
-            "New leaders were elected after {span}. {first_client} resumed writing to its first partition after {first}, and to all "
+            "New leaders were elected after {span}. {first_client} resumed writing to one partition after {first}, and to all "
             "partitions after {last}."
         ).format(span=span, first_client=worst.first_client or tr("a client"), first=first, last=last)
     return tr(
@@ -337,17 +337,17 @@ def _stale_leaders_text(stale: Sequence[Node], health: Health) -> str:
     names = _names(stale)
     if not health.leaderless:
         return trn(
-            "{nodes} has not detected that its partitions have new leaders and still serves clients with stale metadata. Writes to it "
-            "without acks=all will be lost.",
-            "{nodes} have not detected that their partitions have new leaders and still serve clients with stale metadata. Writes to them "
-            "without acks=all will be lost.",
+            "{nodes} has not detected that it lost leadership, and clients with stale metadata are still using it. Records written to"
+            " it without acks=all will be lost.",
+            "{nodes} have not detected that they lost leadership, and clients with stale metadata are still using them. Records "
+            "written to them without acks=all will be lost.",
             len(stale),
             nodes=names,
         )
     leaderless = trn("{n} partition has no leader.", "{n} partitions have no leader.", health.leaderless)
     still = trn(
-        "{nodes} has not detected the loss of leadership and still serves clients with stale metadata.",
-        "{nodes} have not detected the loss of leadership and still serve clients with stale metadata.",
+        "{nodes} has not detected that it lost leadership, and clients with stale metadata are still using it.",
+        "{nodes} have not detected that they lost leadership, and clients with stale metadata are still using them.",
         len(stale),
         nodes=names,
     )

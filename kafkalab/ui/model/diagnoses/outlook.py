@@ -60,8 +60,8 @@ def write_outlook(
     count, ids = len(stale_leaders), and_list(stale_leaders)
     if partition.leader >= 0:
         still = trn(
-            "Broker {ids} still acts as the leader. Clients with stale metadata write to it, and those records will be truncated.",
-            "Brokers {ids} still act as the leader. Clients with stale metadata write to them, and those records will be truncated.",
+            "Broker {ids} still acts as the leader. Any records that clients with stale metadata write to it will be truncated.",
+            "Brokers {ids} each still act as the leader. Any records that clients with stale metadata write to them will be truncated.",
             count,
             ids=ids,
         )
@@ -90,14 +90,14 @@ def _outlook(partition: Partition, min_insync_replicas: int, faults: Faults, con
 
     # If the replication factor is below min.insync.replicas, all replicas must be in sync.
     needed = min(min_insync_replicas, max(len(partition.replica_ids), 1))
-    unconfirmed = WriteAnswer("0", True, tr("yes, unacknowledged"), Tone.OK)
+    unconfirmed = WriteAnswer("0", True, tr("yes, without acknowledgment"), Tone.OK)
     plain = WriteAnswer("1", True, tr("yes", "a write succeeds"), Tone.OK)
     in_sync = len(partition.isr)
     gone = [node_id for node_id, replica in partition.replicas.items() if replica.in_isr and replica.role is ReplicaRole.OFFLINE]
     cut_off = [node_id for node_id in faults.cut_off_from(leader, partition.isr) if node_id not in gone]
     if in_sync < needed:
         frozen = format_offset(partition.high_watermark)
-        plain = WriteAnswer("1", True, tr("yes, but reads stop at {frozen}").format(frozen=frozen), Tone.WARN)
+        plain = WriteAnswer("1", True, tr("yes, but reads stop at offset {frozen}").format(frozen=frozen), Tone.WARN)
         all_answer = WriteAnswer("all", False, tr("no: {in_sync} in sync < {needed}").format(in_sync=in_sync, needed=needed), Tone.ERROR)
         note = trn(
             "acks=all fails with NOT_ENOUGH_REPLICAS (19) until {n} replica is in sync. Until then the high watermark stays at {frozen}, "
@@ -190,12 +190,12 @@ def _why_leaderless(partition: Partition) -> str:
         )
     if partition.elr:
         return tr(
-            "Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, which is in the ELR and has every committed record, "
-            "is back online."
+            "Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker} is back online. That broker is in the ELR and has every "
+            "committed record."
         ).format(broker=_one_of(partition.elr))
     if partition.last_known_elr:
         return tr(
-            "Clients get LEADER_NOT_AVAILABLE (5) and retry until {broker}, the last leader, is back online or an unclean election is run."
+            "Clients get LEADER_NOT_AVAILABLE (5) and retry until the last leader ({broker}) is back online or an unclean election is run."
         ).format(broker=_one_of(partition.last_known_elr))
     return tr("Clients get LEADER_NOT_AVAILABLE (5) and retry until a replica in the ISR is back online.")
 

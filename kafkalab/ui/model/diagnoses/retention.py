@@ -37,7 +37,7 @@ def _kept(setting: str, why: str) -> Fate:
 
 def _due(setting: str, why: Callable[[], str]) -> Fate:
     return Fate(
-        tr("at the next check"),
+        tr("at the next retention check"),
         setting,
         0,
         lambda: why() + " " + tr("Brokers check for expired segments at the interval set by log.retention.check.interval.ms."),
@@ -99,11 +99,11 @@ def _by_size(retention: RetentionFacts, newer_bytes: int, bytes_per_second: floa
         return _due("retention.bytes", lambda: _size_limit_text(limit))
     # If nothing is being written, the size limit is never reached and only the age limit applies.
     due_ms = missing / bytes_per_second * 1000 if bytes_per_second > 0 else inf
-    return Fate(tr("after {size} more").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_limit_text(limit))
+    return Fate(tr("after another {size}").format(size=format_bytes(missing)), "retention.bytes", due_ms, lambda: _size_limit_text(limit))
 
 
 def _size_limit_text(limit: int) -> str:
-    return tr("retention.bytes={limit}: the segment is deleted when the newer segments total {size}.").format(
+    return tr("retention.bytes={limit}: the segment is deleted once the total size of newer segments reaches {size}.").format(
         limit=limit, size=format_bytes(limit)
     )
 

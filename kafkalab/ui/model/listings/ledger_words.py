@@ -34,20 +34,22 @@ COUNTS: Final = {
         Tone.ERROR,
     ),
     "duplicated": CountSign(
-        translatable("duplicated"), translatable("Written again by a retry after a lost response or an error."), Tone.WARN
+        translatable("duplicated"), translatable("Written again when the producer retried after a lost response or an error."), Tone.WARN
     ),
     "reordered": CountSign(translatable("reordered"), translatable("Written out of order, after a batch that was sent later."), Tone.WARN),
-    "in_doubt": CountSign(translatable("in doubt"), translatable("Appended, but the producer received no acknowledgment."), Tone.TEXT),
+    "in_doubt": CountSign(
+        translatable("in doubt"), translatable("Written to the log, but the producer received no acknowledgment."), Tone.TEXT
+    ),
     "fetched_again": CountSign(translatable("fetched again"), translatable("Delivered to a group more than once."), Tone.TEXT),
     "skipped": CountSign(
         translatable("skipped", "records"),
-        translatable("Never delivered to a group because the records were deleted first or the group skipped them."),
+        translatable("These records were deleted before a group could read them, or the group skipped them."),
         Tone.WARN,
     ),
 }
 REJECTED: Final = CountSign(
     translatable("rejected", "records"),
-    translatable("A broker returned an error, and the records have not been written by a retry."),
+    translatable("A broker returned an error for these records, and they have not been successfully retried."),
     Tone.WARN,
 )
 GIVEN_UP: Final = CountSign(
@@ -56,30 +58,30 @@ GIVEN_UP: Final = CountSign(
     Tone.WARN,
 )
 _LIMITS: Final = {
-    "share_reloaded": translatable("A partition's count resets when its leader changes or the group's last member leaves."),
-    "acks_0": translatable("With acks=0 nothing is acknowledged, so those records never count as lost."),
-    "unreported": translatable("A leader's process exited before it had reported all activity, so some events may be missing."),
+    "share_reloaded": translatable("The count for a partition is reset when its leader changes or when the last member leaves the group."),
+    "acks_0": translatable("Records sent with acks=0 are never acknowledged, so they are not counted as lost."),
+    "unreported": translatable("A leader exited before it had reported all of its activity, so some events may be missing."),
     "broken_connection": translatable("A connection was lost, so some requests or responses may not have been received."),
     "bounds": translatable("The ledger reached its size limit, so some events were not tracked in detail."),
     "shared_client_id": translatable("Consumers in different groups share a client ID, and Fetch requests do not identify the group."),
 }
 _CAUSES: Final = {
     "unreplicated": translatable(
-        "Broker {old} accepted the records with acks=1, and broker {new} was elected leader before it had replicated those records."
+        "Broker {old} accepted the records with acks=1, but broker {new} had not replicated them when it was elected leader."
     ),
     "incomplete_leader": translatable(
         "Broker {old} acknowledged the records, but broker {new} did not have them when it was elected leader."
     ),
     "not_on_disk": translatable("Broker {old} acknowledged the records, but they were not on its disk after it restarted."),
-    "error": translatable("The producer {client} received {error}."),
-    "no_answer": translatable("The producer {client} received no response."),
-    "acks_0": translatable("The producer {client} uses acks=0, so it receives no response."),
-    "new_consumer": translatable("The consumer {client} started from the committed offset."),
-    "seek": translatable("The consumer {client} in group {group} changed its position."),
+    "error": translatable("Producer {client} received {error}."),
+    "no_answer": translatable("Producer {client} received no response."),
+    "acks_0": translatable("Producer {client} uses acks=0, so it receives no response."),
+    "new_consumer": translatable("Consumer {client} started from the committed offset."),
+    "seek": translatable("Consumer {client} in group {group} changed its position."),
     "not_accepted": translatable(
         "Share group {group} had not accepted the records. They were released, their lock expired, or the session ended."
     ),
-    "commit": translatable("An offset past these records was committed for group {group}."),
+    "commit": translatable("The committed offset for group {group} was moved past these records."),
     "deleted": translatable("The records were deleted before group {group} fetched them."),
 }
 
@@ -131,6 +133,8 @@ def cause_words(cluster: ClusterModel, entry: LedgerEntry) -> str:
     if entry.cause == "unreplicated":
         faults = link_faults(cluster.events, old.node_id, [new.node_id], old.at_ms, max(old.at_ms, entry.last_ms))
         if any(isinstance(fault, ev.LinkCut) for fault in faults):
-            text = tr("Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, the next leader.")
+            text = tr(
+                "Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, which then became the leader."
+            )
     client = short_client_name(entry.application, entry.client_id)
     return text.format(old=old.node_id, new=new.node_id, client=client, error=entry.error, group=entry.group)

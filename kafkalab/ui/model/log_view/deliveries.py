@@ -24,7 +24,7 @@ _COUNTS: Final = {
     "rejected": translatable("{count} rejected"),
     "expired": translatable("{count} with an expired lock"),
     "late": translatable("{count} acknowledged too late"),
-    "exhausted": translatable("{count} at the delivery limit"),
+    "exhausted": translatable("{count} reached the delivery limit"),
     "dead_lettered": translatable("{count} copied to the dead-letter topic"),
 }
 
@@ -55,7 +55,7 @@ def delivery_spans(flight: InFlightLevel, now_ms: float) -> Iterator[RecordSpan]
             yield RecordSpan(past.first_offset, min(past.last_offset + 1, flight.start_offset), RecordKind.GIVEN_UP, why)
     for delivery_range in flight.ranges:
         kind, span = KIND_OF_STATE[delivery_range.state], (delivery_range.first_offset, delivery_range.last_offset + 1)
-        delivery = tr("delivery {count} of {limit}").format(count=delivery_range.delivery_count, limit=flight.delivery_limit)
+        delivery = tr("delivery attempt {count} of {limit}").format(count=delivery_range.delivery_count, limit=flight.delivery_limit)
         if kind is RecordKind.HELD:
             left = tr("{seconds} s").format(seconds=lock_left_s(flight, delivery_range, now_ms))
             note = tr("locked by {client} for another {time}").format(client=short_name(delivery_range.client_id), time=left)

@@ -256,7 +256,7 @@ def range_words(first: int, end: int) -> str:
 
 def segment_words(segment: SegmentFacts) -> str:
     """Describe a segment by its size and base offset. The base offset also appears in the segment's file names."""
-    words = tr("active segment from {offset} · {size}") if segment.is_active else tr("segment from {offset} · {size}")
+    words = tr("active segment at offset {offset} · {size}") if segment.is_active else tr("segment at offset {offset} · {size}")
     return words.format(offset=format_offset(segment.base_offset), size=format_bytes(segment.size_bytes))
 
 

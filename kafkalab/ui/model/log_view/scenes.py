@@ -260,7 +260,7 @@ def _anomalies(partition: Partition) -> Iterator[str]:
     if partition.silent:
         yield tr("not responding: {ids}").format(ids=_ids(partition.silent))
     if partition.elr:
-        yield tr("eligible to lead {brokers}").format(brokers=_ids(partition.elr))
+        yield tr("eligible leaders: {brokers}").format(brokers=_ids(partition.elr))
     if partition.last_known_elr:
         yield tr("last leader {ids}").format(ids=_ids(partition.last_known_elr))
     if partition.is_moving:
@@ -281,5 +281,5 @@ def describe_partition(partition: Partition) -> str:
     """Describe a partition and its replicas."""
     leader = partition.serving_leader
     led = tr("leader {id} · epoch {epoch}").format(id=leader, epoch=partition.leader_epoch) if leader >= 0 else tr("no leader")
-    head = ", ".join([led, tr("in sync {brokers}").format(brokers=_ids(partition.isr)), *_anomalies(partition)])
+    head = ", ".join([led, tr("in sync: {brokers}").format(brokers=_ids(partition.isr)), *_anomalies(partition)])
     return "\n".join([f"{partition.topic_partition}: {head}", *map(_replica_text, partition.replicas.values())])

@@ -564,7 +564,11 @@ def _subtitle(client: Client, program: Program) -> str:
         parts += [acks_words(client.acks), tr("producer id {id}").format(id=client.producer_id) if client.producer_id >= 0 else ""]
     elif len(program.group_ids) > 1:
         groups = [group_id for group_id in program.group_ids if group_id != NO_GROUP]
-        words = tr("consumes in group {groups} or without a group") if NO_GROUP in program.group_ids else tr("consumes in group {groups}")
+        words = (
+            tr("consumes as a member of group {groups}, or without a group")
+            if NO_GROUP in program.group_ids
+            else tr("consumes as a member of group {groups}")
+        )
         parts.insert(0, words.format(groups=f" {tr('or')} ".join(groups)))
     client_id = program.connections[0].level.client_id
     if not is_named_by_client_id(client.application, client_id) and short_client_name(client.application, client_id) == client_id:

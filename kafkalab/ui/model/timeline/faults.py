@@ -90,7 +90,7 @@ class FaultNarrator:
         if common:
             party = common.pop()
             others = [first if other == party else other for first, other in command.pairs]
-            headline = tr("{node} is connected to {others} again").format(
+            headline = tr("{node} reconnected to {others}").format(
                 node=self._endpoint_name(party), others=party_list(others, self._name_of)
             )
             command.row.link, label = Link.node(party), tr("{node} healed").format(node=self._endpoint_name(party))

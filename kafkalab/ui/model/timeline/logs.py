@@ -91,7 +91,7 @@ class LogNarrator:
             return
         joined.names.append(name)
         joined.total += event.size_bytes
-        headline = tr("{node} deleted old segments of {names}").format(
+        headline = tr("{node} deleted old segments from {names}").format(
             node=self._name_of(event.node_id), names=join_names(list(dict.fromkeys(joined.names)))
         )
         self._timeline.rewrite(joined.row, headline, dots(tr_message(event.cause), format_bytes(joined.total)))

@@ -52,9 +52,7 @@ class PartitionNarrator:
             self._timeline.keep_joinable(key, row, event.topic)
         elif event.topic not in joined.names:
             joined.names.append(event.topic)
-            headline = tr("topics {names} were requested by clients but cannot be created").format(
-                names=join_names(joined.names, NAMES_SHOWN_MAX)
-            )
+            headline = tr("cannot create topics requested by clients: {names}").format(names=join_names(joined.names, NAMES_SHOWN_MAX))
             self._timeline.rewrite(joined.row, headline, joined.row.detail)
 
     def _topic_deleted(self, event: ev.TopicDeleted) -> None:
@@ -188,8 +186,8 @@ class PartitionNarrator:
         self._timeline.rewrite(
             joined.row,
             trn(
-                "{client}: first writes to {n} partition acknowledged",
-                "{client}: first writes to {n} partitions acknowledged",
+                "{client}: first writes acknowledged on {n} partition",
+                "{client}: first writes acknowledged on {n} partitions",
                 len(joined.names),
                 client=client,
             ),

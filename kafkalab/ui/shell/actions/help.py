@@ -80,7 +80,7 @@ class Help(QObject):
 
         folder, window = manual_dir(), self._context.window
         if folder is None:
-            self._context.tell(tr("This copy was installed without the manual."), error=True)
+            self._context.tell(tr("The manual is not included in this installation."), error=True)
             return
         if (dialog := next((child for child in window.findChildren(ManualDialog) if child.isVisible()), None)) is None:
             dialog = ManualDialog(window, folder)

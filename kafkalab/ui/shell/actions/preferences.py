@@ -93,7 +93,7 @@ class ShortcutEditor(QWidget):
         is_new = entry is not None and keys != self._registry[entry.id].shortcut()
         text, role = tr("Select an action, press the new shortcut in the field, then click Assign."), "muted"
         if is_new and _is_for_typing(keys):
-            text, role = tr("✕ These keys are needed for typing. Add Ctrl or Alt, or use a function key."), "error"
+            text, role = tr("✕ This shortcut would interfere with typing. Add Ctrl or Alt, or use a function key."), "error"
         elif entry is not None and (other := self._shortcuts.holder(keys, entry.id)) is not None:
             text, role = tr("▲ This shortcut is in use and will be removed from “{action}”.").format(action=other.title), "warn"
         self.note.setText(text)
@@ -179,8 +179,8 @@ class PreferencesDialog(FormDialog):
         self.identify.toggled.connect(lambda is_on: self._context.settings.put(IDENTIFY_PROCESSES, is_on))
         form.addRow(self.identify)
         text = tr(
-            "KafkaLab looks up the local process behind each connection and keeps only its name and pid. If this is off, applications "
-            "are named after their client IDs. A change takes effect the next time you open a cluster."
+            "KafkaLab looks up the local process that opened each connection and stores only its name and PID. If this option is off,"
+            " applications are named after their client IDs. Changes take effect the next time you open a cluster."
         )
         form.addRow(label(text, "muted", wrap=True))
         return page

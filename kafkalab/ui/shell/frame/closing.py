@@ -33,7 +33,9 @@ class ClosingOverlay(QWidget):
         self._bar.setTextVisible(False)
         self._bar.setFixedHeight(6)
         self._now = QPushButton(tr("Quit now"))
-        self._now.setToolTip(tr("Kills the nodes that are still running. No acknowledged record is lost, but the next start takes longer."))
+        self._now.setToolTip(
+            tr("Kills the nodes that are still running. No acknowledged records are lost, but the next startup will take longer.")
+        )
         self._now.clicked.connect(self._give_up)
         column = vbox(self._text, self._bar, self._detail, on=self._card, margins=(18, 16, 18, 16), spacing=10)
         row = hbox(STRETCH, self._now)

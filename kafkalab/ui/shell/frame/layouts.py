@@ -56,7 +56,7 @@ class Layouts(QObject):
             (
                 "layout.browse",
                 tr("Layout: browse"),
-                tr("Hides the timeline, so that tables show more rows"),
+                tr("Hides the timeline to make more room for tables"),
                 docks[TIMELINE].hide,
             ),
             ("layout.debug", tr("Layout: debug"), tr("Gives the timeline more room"), docks.enlarge_timeline),

@@ -80,7 +80,9 @@ class TimelinePanel(QWidget):
         self.why.setToolTip(tr("Shows the events that led to the selected row, or to the newest row if none is selected"))
         self.why.clicked.connect(self._ask_why)
 
-        self._empty = EmptyState(tr("Events appear here with their causes: elections, fencing, rebalances, kills."), role="panel")
+        self._empty = EmptyState(
+            tr("Events such as elections, fencing, rebalances and killed nodes appear here with their causes."), role="panel"
+        )
         self._nothing = EmptyState("", role="panel")
         holder = QWidget()
         self._stack = QStackedLayout(holder)

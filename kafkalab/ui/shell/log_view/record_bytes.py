@@ -31,7 +31,7 @@ class RecordBytesDialog(FormDialog):
     """Shows the bytes of a record batch. The batch is read once from the live cluster."""
 
     def __init__(self, context: WindowContext, node_id: int, topic: str, partition: int, offset: int) -> None:
-        title = tr("Offset {offset} of {partition} on {node}").format(
+        title = tr("Offset {offset} in {partition} on {node}").format(
             offset=format_offset(offset), partition=f"{topic}-{partition}", node=context.cluster.node_name(node_id)
         )
         super().__init__(context.window, title, note=context.why_not_present(), width=640)

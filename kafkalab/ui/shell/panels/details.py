@@ -31,7 +31,7 @@ COLUMNS: Final[tuple[Column[TimelineRow], ...]] = (
     Column(
         translatable("Change"), lambda row: row.headline, tone=lambda row: row.tone if row.tone in (Tone.WARN, Tone.ERROR) else Tone.TEXT
     ),
-    Column(translatable("Why"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
+    Column(translatable("Reason"), lambda row: row.detail, tone=lambda _: Tone.MUTED),
 )
 
 

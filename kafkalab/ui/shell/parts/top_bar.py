@@ -126,7 +126,7 @@ class TopBar(QWidget):
         self._connect = LinkLabel(tr("Connect a client"))
         self._connect.setToolTip(tr("Addresses for clients on this machine, in containers and elsewhere"))
         self._connect.clicked.connect(lambda *_: self.connect_requested.emit())
-        self._open = label(tr("▲ open to other machines"), "warn")
+        self._open = label(tr("▲ open to the network"), "warn")
         self._open.setToolTip(tr(OPEN_TIP))
         self._open.hide()
         self._is_open = self._is_replaying = False

@@ -63,7 +63,7 @@ class Scrubber(QWidget):
         self._drag.timeout.connect(self._follow_pointer)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        self.setAccessibleName(tr("Recorded time"))
+        self.setAccessibleName(tr("Playback position"))
         self.setAccessibleDescription(
             tr("Use the arrow keys to move by 1 second, or by 0.1 seconds with Shift. Press Space to play or pause.")
         )

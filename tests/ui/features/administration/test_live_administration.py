@@ -101,7 +101,7 @@ def test_change_retention_and_see_what_goes_next(live: LiveWindow) -> None:
     tab.field.selectAll()
     type_in(live.window, "3 h")
     live.wait(lambda: "Deletes 40 records" in tab.note.whole_text() and "Not yet read by slow" in tab.note.whole_text())
-    assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next check · retention.ms")
+    assert cells(tab.segments, 0, 1)[0] == ("clicks-0 @ 0", "at the next retention check · retention.ms")
     assert cells(tab.segments, 1)[4][0].startswith("in 2")
     assert "retention.ms=10800000" in tab.tool_line.words()
     assert "If applied: Deletes 40 records" in tab.note.whole_text()
@@ -246,7 +246,7 @@ def test_reset_a_group_by_two_hours(live: LiveWindow) -> None:
     assert "--group billing --reset-offsets --all-topics --by-duration PT2H --execute" in tab.tool_line.words()
     assert offsets_of(live.lab, "billing") == {"orders-0": 50, "orders-1": 45}
     type_in(live.window, enter=True)
-    live.wait(lambda: "billing was reset · 35 records will be read again" in tab.status.whole_text())
+    live.wait(lambda: "billing were reset · 35 records will be read again" in tab.status.whole_text())
     assert offsets_of(live.lab, "billing") == {"orders-0": 30, "orders-1": 30}
     group = live.context.cluster.groups["billing"]
     live.wait(lambda: group.lag == 40 and 1.5 * HOUR_MS <= group.lag_ms < 2 * HOUR_MS)
@@ -268,7 +268,7 @@ def test_a_share_group_is_reset_like_another_and_its_deletion_is_final(live: Liv
     live.wait(tab.button.isEnabled)
     assert "kafka-share-groups" in tab.tool_line.words() and tab.table.isColumnHidden(1)
     tab.button.click()
-    live.wait(lambda: "cooks was reset · 50 records will be read again" in tab.status.whole_text())
+    live.wait(lambda: "cooks were reset · 50 records will be read again" in tab.status.whole_text())
     assert starts() == {"orders-0": 0, "orders-1": 0}
     live.context.undo.undo()
     live.wait(lambda: starts() == {"orders-0": 50})

@@ -87,7 +87,7 @@ def test_one_of_two_producers_in_a_process_can_be_held(live: LiveWindow, bystand
         live.wait(lambda: send(chosen, "refunds") or send(bystander, "orders") or applications_writing_only_refunds())
         click_in_sidebar(live.window, Link.application(applications_writing_only_refunds()[0]))
         click(live.context.stage.head.button_of("rules.break"))
-        click_in_menu("Only one client", "producer · rdkafka · refunds", "Hold the next Produce")
+        click_in_menu("Specific client", "producer · rdkafka · refunds", "Hold the next Produce")
         live.wait(lambda: cluster.rules)
         assert not send(bystander, "orders")
         chosen.produce("refunds", b"held")

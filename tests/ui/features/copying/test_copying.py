@@ -45,7 +45,7 @@ def test_a_topic_goes_to_another_cluster_and_comes_back(live, tmp_path):
         dialog.address.setText(lab.bootstrap_servers)
         assert not press(live, dialog, "Show plan") and "the same cluster" in dialog.status.text()
         dialog.address.setText(other.bootstrap_servers)
-        assert not press(live, dialog, "Show plan") and "Production is saved as read-only" in dialog.status.text()
+        assert not press(live, dialog, "Show plan") and "Production is marked read-only" in dialog.status.text()
         library.save(replace(saved, is_read_only=False))
         assert "orders: create" in press(live, dialog, "Show plan") and not other.describe().topics
 
@@ -66,7 +66,7 @@ def test_a_topic_goes_to_another_cluster_and_comes_back(live, tmp_path):
             dialog.stop_button.click()
             live.wait(lambda: not dialog.is_running)
         assert "records copied" in dialog.lines.toPlainText() and "Run it again" in dialog.status.text()
-        assert "resume an earlier copy" in press(live, dialog, "Show plan")
+        assert "resume the previous copy" in press(live, dialog, "Show plan")
         assert "records verified: 10" in press(live, dialog, "Start copy")
 
         lab.delete_topic("orders")

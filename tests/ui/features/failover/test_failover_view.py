@@ -56,7 +56,7 @@ def test_partitions_that_lost_their_leader_come_first(qtbot: QtBot) -> None:
     lost = {tp for tp, bands in model.failover.bands.items() if any(band.is_gap for band in bands)}
     assert set(view._rows) == lost and 0 < len(lost) < 200
     names = [region.name for region in view.regions]
-    rests = [name for name in names if name.endswith("led by broker 1 the whole time")]
+    rests = [name for name in names if name.endswith("with no leader change (broker 1)")]
     assert len(rests) == 1 and int(rests[0].split()[0]) + len(lost) < 200, "two brokers lead the others"
     assert any("of 6" in name or "of 7" in name for name in names), "how many more there are below"
 

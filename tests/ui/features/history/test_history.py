@@ -65,10 +65,10 @@ def test_each_step_shows_the_matching_cluster_state(
     assert panel.rows[-1].words.text() == "Result" and not obstacles(window)
     window.registry["scenario.next"].trigger()
     window.registry["scenario.next"].trigger()
-    assert "log end offset is 4 but its high watermark is still 3" in panel.rows[panel.stepper.index].words.text()
+    assert "log end offset of 4 and a stale high watermark of 3" in panel.rows[panel.stepper.index].words.text()
     follower = window.cluster.partition("orders", 0).replicas[2]
     assert (window.cluster.nodes[2].state, follower.log_end_offset, follower.high_watermark) == (NodeState.KILLED, 4, 3)
-    assert "record at offset 3 is acknowledged" in window.strip.newest.whole_text()
+    assert "offset 3 is acknowledged" in window.strip.newest.whole_text()
 
     qtbot.mouseClick(panel.rows[1], Qt.MouseButton.LeftButton)
     assert panel.stepper.index == 1 and window.cluster.nodes[2].state is not NodeState.KILLED
@@ -83,7 +83,7 @@ def test_each_step_shows_the_matching_cluster_state(
     panel.stepper.arrived.connect(lambda: visited.append(panel.stepper.index))
     window.registry["scenario.play"].trigger()
     qtbot.waitUntil(lambda: not panel.stepper.is_playing, timeout=WAIT_MS)
-    assert visited == list(range(len(panel.rows))) and panel.rows[-1].words.text() == "The guarantee was upheld."
+    assert visited == list(range(len(panel.rows))) and panel.rows[-1].words.text() == "The guarantee held."
     assert not window.registry["scenario.next"].isEnabled()
     assert [window.cluster.ledger.count(Scope("orders"), kind)[0] for kind in ("acknowledged", "in_doubt")] == [4, 0]
 
@@ -127,4 +127,4 @@ def test_a_card_opens_its_scenario_and_each_step_has_its_page(
         assert window.stage.current == (GROUP if step.sight.group else TOPIC if step.sight.topic else CLUSTER)
         assert not step.sight.topic or window.context.topic == step.sight.topic
         window.registry["scenario.next"].trigger()
-    assert panel.rows[-1].words.text() == "The guarantee was upheld."
+    assert panel.rows[-1].words.text() == "The guarantee held."

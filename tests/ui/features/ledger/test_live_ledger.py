@@ -42,7 +42,10 @@ def test_records_that_a_cut_off_leader_acknowledged_are_shown_with_their_values_
     context.show_link(Link.topic("orders"))
     live.wait(lambda: (found := context.stage.diagnosis.shown) and found.headline.startswith("5 acknowledged records"))
     found = context.stage.diagnosis.shown
-    assert found.cause == f"Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, the next leader."
+    assert (
+        found.cause
+        == f"Broker {old} accepted the records with acks=1 while it was isolated from broker {new}, which then became the leader."
+    )
     lab.heal()
     context.take_notice_action(next(action for action in found.actions if action.label == "Show them"))
     tab, panel = context.content(TOPIC, "ledger"), live.window.findChild(WhyPanel)

@@ -86,7 +86,7 @@ def test_the_panel_follows_a_migration_and_its_rollback_and_rewinds(staged: Stag
     assert panel.status.text() == "Now: restart broker 2 with migration enabled"
     staged.report("kmm", "m", DriverState.DUAL_WRITE, obstacle="broker 2 is killed")
     assert (staged.glyphs, staged.enabled) == ("✓✓✓✓▶○", [True] * 3) and "broker 2 is killed" in panel.status.text()
-    assert panel.zookeeper.state.text() == "Synchronized up to offset 7 of 9."
+    assert panel.zookeeper.state.text() == "Synchronized up to offset 7 (latest: 9)."
     staged.report("kmm", "m")
     assert panel.headline.text() == "Metadata is stored in KRaft, with a copy in ZooKeeper", "also while the quorum elects"
     staged.report("mmm", "z", DriverState.HANDED_BACK)

@@ -212,7 +212,7 @@ def test_a_match_is_shown_among_its_neighbours(live, view):
     live.wait(lambda: view.selected.detail)
     menu = QMenu(view)
     view.selected.fill_menu(menu)
-    choose(menu, "Show partition from this offset")
+    choose(menu, "Browse partition from this offset")
     assert texts(live, view)[:2] == ["order-30", "order-33"]
 
 

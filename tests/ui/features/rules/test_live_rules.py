@@ -168,7 +168,7 @@ def test_three_clicks_hold_a_request_and_change_it(live: LiveWindow, name: str) 
         acks = view.editor.inputs["acks"]
         acks.setText("7")
         QTest.keyClick(acks, Qt.Key.Key_Return)
-        assert any("acks must be from -1 to 1, not 7" in label.text() for label in view.editor.findChildren(QLabel))
+        assert any("acks must be between -1 and 1, but got 7" in label.text() for label in view.editor.findChildren(QLabel))
         assert not view.editor.release.isEnabled() and not view.editor.is_sent
         acks.setText("-1")
 

@@ -40,7 +40,7 @@ def test_the_drawn_graph_equals_the_description(qapp: QApplication, tmp_path: Pa
 
         for name in APPLICATIONS:
             _log.info("%s was drawn after %.0f ms", name, watch_joining(live, program, name))
-            live.wait(lambda: any(card.active and card.title != "No instance" for card in tab.tasks.cards))
+            live.wait(lambda: any(card.active and card.title != "Unassigned" for card in tab.tasks.cards))
             keep_picture(name)
             nodes, edges = drawn(tab.picture.placed)
             # The topology description does not list changelog topics, so use the topics that the broker created for the application.

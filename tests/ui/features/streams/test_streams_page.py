@@ -131,12 +131,12 @@ def test_an_instance_dies_its_task_moves_and_is_restored_and_all_of_it_rewinds(a
     assert "disconnected" in rows["Instance b"][0] and "disconnected" not in rows["Instance a"][0]
 
     app.report({"a": [0]})
-    assert app.rows()["No instance"][0].endswith("0_1")
+    assert app.rows()["Unassigned"][0].endswith("0_1")
     app.report({"a": [0, 1]})
     end = window.cluster.topics[CHANGELOG].partitions[1].high_watermark
     at_ms = app.connect(2, "a-StateUpdater-1-restore-consumer", changelog_reads=((CHANGELOG, 1, end // 2 + 1, end),))
     restoring, picture = app.rows(), app.tab.grab().toImage()
-    assert restoring["counts"][0] == "restoring in 1 task · 50 %"
+    assert restoring["counts"][0] == "1 task restoring · 50 %"
     assert restoring[CHANGELOG][2].endswith(f"lag {end - end // 2 - 1}")
     assert "active: 0_0, 0_1; took over 0_1 from b; 0_1 restoring · 50%" in restoring["Instance a"][0]
 
@@ -234,6 +234,6 @@ def test_an_attached_cluster_gives_graph_tasks_and_reported_restores() -> None:
             wait_for(lambda: (poller.poll(), model.apply(*reader.drain(), 1_000)) and "g" in model.streams.by_id, "the group is polled")
     words = ApplicationWords(model, "g", graph := graph_of(clues_of(model, "g")))
     assert (GraphNode("orders", "topic", "0"), GraphNode("in", "source", "0")) in graph.edges
-    assert words.detail(GraphNode("counts", "store", "1")) == "restoring in 1 task · 25 %"
+    assert words.detail(GraphNode("counts", "store", "1")) == "1 task restoring · 25 %"
     assert [card.sentences[1:] for card in task_cards(words, 0)] == [["active: 0_0, 0_1, 1_0, 1_1", "1_1 restoring · 25% · 90 left"]]
     assert len(model.groups["g"].members[0].assignment) == 4

@@ -43,7 +43,7 @@ def test_throttled_writing_is_reported_and_can_be_stopped(live):
     live.wait(lambda: dialog.status.text().startswith("This client is throttled by a quota. Waiting"))
     click(live, dialog.stop_button)
     live.wait(lambda: dialog.submit_button.text() == "Continue")
-    assert "records written" in dialog.status.text() and "may have been stored" not in dialog.status.text()
+    assert "records written" in dialog.status.text() and "may already have been written" not in dialog.status.text()
 
 
 def test_throttled_reading_is_reported_and_can_be_stopped(live):

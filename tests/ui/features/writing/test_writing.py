@@ -225,7 +225,7 @@ def import_dialog(live, path, content):
 def test_the_import_says_how_it_reads_a_table_and_lets_the_user_choose(live, tmp_path):
     select_new_topic(live, "towns")
     dialog = import_dialog(live, tmp_path / "towns.csv", "Ida;Rome\nJo;Bern\n")
-    live.wait(lambda: "Line 1 is used as the header, but could be data" in dialog.status.text())
+    live.wait(lambda: "Line 1 is used as the header, but it may be a data row" in dialog.status.text())
     assert dialog.reading.text().startswith("The delimiter is a semicolon. The header is on line 1.")
     dialog.header.setCurrentText("No header")
     dialog.layout_chooser.setCurrentText("Records with key and value")

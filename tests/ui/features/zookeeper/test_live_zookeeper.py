@@ -42,7 +42,7 @@ def test_the_window_follows_both_failovers_and_has_the_tree_that_a_client_reads(
     live.wait(lambda: (steps := controller_steps(model, model.now_ms)[1]) and all(step.event for step in steps))
     assert [step.headline for step in answer(model, Link.controller()).steps][:3] == [
         f"broker {former} killed",
-        f"the ZooKeeper session of broker {former} expired",
+        f"the ZooKeeper session for broker {former} expired",
         "the /controller znode no longer exists",
     ]
     lab.restart(former)

@@ -85,7 +85,7 @@ def test_isolating_a_node_is_one_row_and_one_mark(model: ClusterModel, cluster: 
     cluster.run(model, 500)
     cluster.heal()
     cluster.feed(model)
-    assert model.timeline[-1].headline == "controller 102 is connected to brokers 1, 2, 3 and controllers 101, 103 again"
+    assert model.timeline[-1].headline == "controller 102 reconnected to brokers 1, 2, 3 and controllers 101, 103"
     assert model.failover.marks[-1].label == "controller 102 healed"
     assert not model.faults
 
@@ -174,7 +174,7 @@ def test_eligible_leaders_and_the_present_one() -> None:
     assert partition.is_leaderless and partition.elr == (1, 3) and partition.last_known_elr == (1,)
     assert partition.election is not None and partition.election.method == "none"
     note = write_outlook(partition, 2).note
-    assert "until broker 1 or 3, which is in the ELR and has every committed record, is back online" in note
+    assert "until broker 1 or 3 is back online. That broker is in the ELR and has every committed record" in note
 
 
 def test_an_eligible_replica_has_every_committed_record() -> None:
@@ -296,7 +296,8 @@ def test_the_notice_tells_what_a_cut_costs(model: ClusterModel, cluster: samples
     led = model.nodes[3].leads
     cluster.isolate(3, CLIENTS)
     assert notice() == (
-        f"Broker 3 is isolated from clients. Clients cannot reach the leader of {led} partitions, so their reads and writes time out."
+        "Broker 3 is isolated from clients. "
+        f"Clients cannot reach the leaders for {led} partitions, so reads and writes on those partitions time out."
     )
     cluster.heal()
     cluster.isolate(101)
@@ -458,13 +459,11 @@ def test_a_leader_that_does_not_know_of_its_replacement_is_shown(model: ClusterM
     tell(is_leader=False)
     assert "still acts as the leader" not in note() and model.stale_leads(1) == led - 1
     assert tell(is_leader=True) == (
-        "Broker 1 is isolated and offline. Broker 1 has not detected that its partitions have new leaders "
-        "and still serves clients with stale metadata. Writes to it without acks=all will be lost."
+        "Broker 1 is isolated and offline. Broker 1 has not detected that it lost leadership, "
+        "and clients with stale metadata are still using it. Records written to it without acks=all will be lost."
     )
     assert model.stale_leads(1) == led
-    assert note().endswith(
-        "Broker 1 still acts as the leader. Clients with stale metadata write to it, and those records will be truncated."
-    )
+    assert note().endswith("Broker 1 still acts as the leader. Any records that clients with stale metadata write to it will be truncated.")
     # No new leader is elected. The old leader is the only eligible replica, so its records are kept.
     orphan = ev.PartitionChanged(
         at_ms=cluster.now_ms,
@@ -482,7 +481,7 @@ def test_a_leader_that_does_not_know_of_its_replacement_is_shown(model: ClusterM
     model.apply([orphan], {}, 0, cluster.now_ms)
     assert tell(is_leader=True) == (
         "Broker 1 is isolated and offline. 1 partition has no leader. "
-        "Broker 1 has not detected the loss of leadership and still serves clients with stale metadata."
+        "Broker 1 has not detected that it lost leadership, and clients with stale metadata are still using it."
     )
     assert note().endswith("Broker 1 still acts as the leader. Clients with stale metadata write to it.")
     answers = write_outlook(partition, 1, model.faults, stale_leaders=model.stale_leaders(partition)).answers

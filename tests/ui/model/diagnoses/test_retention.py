@@ -82,14 +82,14 @@ def test_each_segment_has_a_time_and_a_setting() -> None:
     assert said(segments, RetentionFacts(retention_ms=7 * DAY_MS)) == [
         "in 6 d 23 h · retention.ms", "in 6 d 23 h · retention.ms", "in 7 d · retention.ms",
     ]  # fmt: skip
-    assert said(segments, RetentionFacts(retention_ms=2_000))[0] == "at the next check · retention.ms"
+    assert said(segments, RetentionFacts(retention_ms=2_000))[0] == "at the next retention check · retention.ms"
     assert said(segments, RetentionFacts(retention_bytes=1_000))[:2] == [
-        "after 600 B more · retention.bytes",
-        "after 900 B more · retention.bytes",
+        "after another 600 B · retention.bytes",
+        "after another 900 B · retention.bytes",
     ]
     assert said(segments, RetentionFacts()) == ["kept · retention.ms=-1"] * 3
     assert said(segments, RetentionFacts(deletes=False, retention_ms=2_000)) == ["kept · cleanup.policy=compact"] * 3
-    assert said(segments, RetentionFacts(), log_start=10)[0] == "at the next check · log start offset"
+    assert said(segments, RetentionFacts(), log_start=10)[0] == "at the next retention check · log start offset"
     assert said([*segments[:2], SegmentFacts(20, 20, 0, -1, True)], RetentionFacts(retention_ms=0))[2] == "kept · empty"
 
 
@@ -98,7 +98,7 @@ def test_the_earlier_of_size_and_age_is_shown_and_the_other_in_the_tip() -> None
     both = RetentionFacts(retention_ms=60_000, retention_bytes=1_300)
     assert said(segments, both)[0] == "in 1 min · retention.ms", "there are no writes"
     assert said(segments, both, rate=10.0)[0] == "in 1 min · retention.ms", "1 000 bytes take 100 s"
-    assert said(segments, both, rate=100.0)[0] == "after 1.00 kB more · retention.bytes"
+    assert said(segments, both, rate=100.0)[0] == "after another 1.00 kB · retention.bytes"
     fate = fates(segments, both, log_start_offset=0, high_watermark=20, now_ms=NOW_MS, bytes_per_second=100.0)[0]
     assert fate.due_ms == 10_000 < inf
     assert "Otherwise, in 1 min · retention.ms" in fate.reason() and "retention.bytes=1300" in fate.reason()

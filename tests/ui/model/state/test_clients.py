@@ -130,7 +130,7 @@ def test_readers_that_cannot_be_distinguished_are_assigned_to_neither_group(told
     told.pass_time(1_000)
     assert told.cards() == {"rdkafka (2 consumers)": [(1, 1), (1, 2)]}
     (card,) = told.clients.clients.values()
-    assert card.subtitle == "consumes in group audit or billing · librdkafka 2.16"
+    assert card.subtitle == "consumes as a member of group audit or billing · librdkafka 2.16"
 
 
 def test_a_nonmember_reading_a_groups_topic_is_a_standalone_consumer(told: Told) -> None:

@@ -79,7 +79,7 @@ def test_a_transaction_that_times_out_is_in_the_timeline(model: ClusterModel, he
     change = model.apply([event], {}, 0, model.now_ms)
     assert Part.TIMELINE in change
     row = model.timeline[-1]
-    assert (row.headline, row.link) == ("transaction of pay timed out and was aborted", Link.transaction("pay"))
+    assert (row.headline, row.link) == ("transaction for pay timed out and was aborted", Link.transaction("pay"))
 
 
 def test_a_transaction_is_dated_from_its_start_even_if_it_is_seen_later(model: ClusterModel, healthy: SampleCluster) -> None:

@@ -178,7 +178,7 @@ def test_topics_that_cannot_be_created_share_a_row_for_one_cause() -> None:
     model.apply([failed("orders", node_id=2), failed("bills"), failed("a.b", cause="it collides with a_b")], {}, 0, 1.0)
     assert [(row.headline, row.detail) for row in model.timeline] == [
         (
-            "topics orders, bills were requested by clients but cannot be created",
+            "cannot create topics requested by clients: orders, bills",
             "default.replication.factor is 3, but the cluster has only 1 broker",
         ),
         ("topic a.b was requested by a client but cannot be created", "it collides with a_b"),

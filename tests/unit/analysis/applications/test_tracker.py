@@ -46,7 +46,7 @@ def test_a_stalled_application_changes_its_summary_rarely(tracker):
         tracker.settle(now_ms)
         summaries.add(tracker.summaries["billing"])
     assert len(summaries) == 4
-    assert tracker.summaries["billing"].lines[0] == "orders-0: fetched 0-4, lag 4, no progress for 30 s"
+    assert tracker.summaries["billing"].lines[0] == "orders-0: fetched offsets 0-4, lag 4, no progress for 30 s"
 
 
 def test_totals_include_the_runs_that_are_no_longer_listed(tracker):
@@ -59,7 +59,10 @@ def test_totals_include_the_runs_that_are_no_longer_listed(tracker):
 def test_the_range_after_a_restart_is_labeled(tracker):
     fetch(tracker)
     tracker.mark_exited()
-    assert fetch(tracker, 10_000).lines[:2] == ("orders: fetched 10 records", "  partition 0: fetched 0-4 in the latest session, lag 4")
+    assert fetch(tracker, 10_000).lines[:2] == (
+        "orders: fetched 10 records",
+        "  partition 0: fetched offsets 0-4 in the latest session, lag 4",
+    )
 
 
 def test_the_oldest_application_is_evicted(tracker):

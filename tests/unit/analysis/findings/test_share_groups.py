@@ -21,7 +21,7 @@ def test_a_poison_record_is_found_and_rules_leave_the_session_whole() -> None:
         assert ann.take(max_records=1, **EXACT) == [(0, 0, 2)] and not lab.findings(kind="poison-record")
         assert ann.take((0, 0, RELEASE), max_records=2, **EXACT) == [(3, 4, 1)]
         (found,) = wait_for(lambda: lab.findings(kind="poison-record") or None, "the finding")
-        assert (found.client_id, found.group) == ("ann", "g") and "offset 0 of jobs-0 after 2 deliveries" in found.text
+        assert (found.client_id, found.group) == ("ann", "g") and "offset 0 of jobs-0 after 2 delivery attempts" in found.text
         assert lab.ledger("jobs").groups["g"].fetched_again.offsets == [(0, 0)]
 
         lab.add_rule("ShareAcknowledge", group="g", error="NOT_LEADER_OR_FOLLOWER", times=1)
@@ -60,4 +60,4 @@ def test_a_poison_record_is_found_when_it_ends_the_only_member() -> None:
         assert bob.take(max_records=1, **EXACT) == [(0, 0, 2)]
         bob.acknowledge(share_session_epoch=-1)
         (found,) = wait_for(lambda: lab.findings(kind="poison-record") or None, "the finding")
-        assert "offset 0 of jobs-0 after 2 deliveries: the session of bob ended before it acknowledged" in found.text
+        assert "offset 0 of jobs-0 after 2 deliveries because bob did not acknowledge the record" in found.text

@@ -90,7 +90,7 @@ def test_a_lab_rejects_an_option_of_the_wrong_type(name: str, value: object) -> 
 
 def test_a_lab_rejects_a_directory_as_its_recording(tmp_path: Path) -> None:
     for folder in (tmp_path, f"{tmp_path}/new/", ""):
-        with pytest.raises(HostError, match="record must be a file path"):
+        with pytest.raises(HostError, match="record argument must be a file path"):
             Lab(record=folder)
     assert not (tmp_path / "new").exists()
 

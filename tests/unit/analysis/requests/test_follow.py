@@ -116,4 +116,4 @@ def test_a_batch_that_is_sent_again_after_a_lost_response_is_a_duplicate() -> No
     for row in rows:
         retries.read(row)
     assert parse_filter("is:duplicate").select(rows) == rows[-1:]
-    assert (answered(rows[-1], Voice()), tone_of(rows[-1])) == ("ok, offset 7: a duplicate of 4", "plain")
+    assert (answered(rows[-1], Voice()), tone_of(rows[-1])) == ("ok, offset 7 (duplicate of offset 4)", "plain")

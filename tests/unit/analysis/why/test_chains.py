@@ -102,7 +102,7 @@ def test_a_loss_chain_runs_from_the_network_cut_to_the_truncation(story: Story) 
         ELECTED,
         "node 2 became the leader but was missing the records from offset 8",
     ]
-    assert story.why(LOSS) == [*before, "(So far, node 1 has not reported truncating these records.)"]
+    assert story.why(LOSS) == [*before, "(node 1 has not yet reported that it truncated these records.)"]
     assert story.why(LOSS._replace(step=LOSS.step._replace(at_ms=9.9e3)))[:2] == before[:2]
     story.add(ev.LinkHealed, 30, source=1, target=2, cause="you")
     story.add(ev.LogTruncated, 31, 1, topic="orders", partition=0, from_offset=13, to_offset=8, cause="")
@@ -121,7 +121,7 @@ def test_a_loss_by_a_power_failure(story: Story) -> None:
         "node 1 acknowledged 5 records from shop with acks=all",
         "node 1 killed",
         "node 1 started",
-        "node 1 recovered the log of orders-0",
+        "node 1 recovered the log for orders-0",
         "node 1 became the leader but was missing the records from offset 8",
     ]
 
@@ -215,7 +215,7 @@ def test_skipped_records_name_the_reset_or_the_deletion(story: Story) -> None:
     entry = LedgerEntry("skipped", "orders", 0, 2, 9, 7, "commit", LedgerStep(9e3, 1), group="billing")
     story.add(ev.OffsetsReset, 9, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 2, 9),))
     story.add(ev.SegmentsDeleted, 8, 1, topic="orders", partition=0, count=1, size_bytes=1, log_start_offset=9, cause="retention.ms")
-    assert story.why(entry) == ["offsets of group billing reset", "7 records were never delivered to billing"]
+    assert story.why(entry) == ["offsets reset for group billing", "7 records were never delivered to billing"]
     assert story.why(entry._replace(cause="deleted"))[0] == "orders-0 on node 1: 1 old segment deleted, log now starts at offset 9"
 
 
@@ -224,7 +224,7 @@ def test_a_later_reset_does_not_take_the_place_of_the_cause(story: Story) -> Non
     again = LedgerEntry("fetched_again", "orders", 0, 2, 7, 5, "new_consumer", *fetches, group="billing")
     story.add(ev.OffsetsReset, 6, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 7, 2),))
     story.add(ev.OffsetsReset, 9.1, 1, group_id="billing", moves=(ev.OffsetMove("orders", 0, 7, 20),))
-    assert story.why(again)[1:] == ["offsets of group billing reset", "a fetched 5 records again"]
+    assert story.why(again)[1:] == ["offsets reset for group billing", "a fetched 5 records again"]
 
 
 def test_skipped_records_follow_their_cause_regardless_of_timestamps(story: Story) -> None:
@@ -232,7 +232,7 @@ def test_skipped_records_follow_their_cause_regardless_of_timestamps(story: Stor
     story.add(ev.SettingsChanged, 8, kind="topic", name="orders", changes=(ev.SettingChange("retention.ms", "1"),))
     story.add(ev.SegmentsDeleted, 9.001, 1, topic="orders", partition=0, count=1, size_bytes=9, log_start_offset=9, cause="retention.ms")
     assert story.line(entry).split(" → ") == [
-        "configs of topic orders changed · retention.ms=1",
+        "configs changed for topic orders · retention.ms=1",
         "orders-0 on node 1: 1 old segment deleted, log now starts at offset 9 · retention.ms, 9 bytes",
         "7 records were never delivered to billing · the log start offset advanced past these records",
     ]
@@ -243,7 +243,7 @@ def test_records_at_the_offsets_of_lost_ones_are_skipped_because_of_the_election
     entry = LedgerEntry("skipped", "orders", 0, 5, 10, 5, "seek", *fetches, group="billing")
     story.failover()
     assert story.why(entry)[-2:] == [ELECTED, "5 records were never delivered to billing"]
-    assert story.line(entry).endswith("offsets that the group had already fetched before the original records were lost")
+    assert story.line(entry).endswith("offsets of lost records, and the group had already read past those offsets")
     assert story.why(entry._replace(cause="commit", step=LedgerStep(5e3, 1, -1, 10, "a"))) == story.why(entry)
     sought = story.line(entry._replace(start_offset=10, end_offset=15))
     assert ELECTED not in sought and sought.endswith("the consumer changed its position")

@@ -51,7 +51,7 @@ def test_leadership_goes_to_the_first_replica(lab: ControllerHarness) -> None:
     }
     assert [lab.partition("orders", index).leader for index in range(3)] == [1, 2, 2]
     event = lab.sink.of(PartitionChanged)[-1]
-    assert (event.election, event.cause) == ("preferred", "a preferred election was requested")
+    assert (event.election, event.cause) == ("preferred", "a preferred leader election was requested")
 
 
 def test_version_0_has_preferred_elections(lab: ControllerHarness) -> None:

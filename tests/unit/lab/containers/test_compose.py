@@ -324,7 +324,7 @@ def test_a_config_file_in_a_mounted_directory_is_reported() -> None:
     service = {**broker("7000:9092"), "command": "kafka-server-start.sh /config/node.properties"}
     assert not planned(kafka={**service, "volumes": ["./config:/data"]}).report.warnings
     (warning,) = planned(kafka={**service, "volumes": ["./etc:/config:ro"]}).report.warnings
-    assert warning.startswith("Config files in the image and volumes of kafka are ignored.")
+    assert warning.startswith("Config files in the image or volumes used by kafka are ignored.")
     with pytest.raises(ConfigError, match="appears to use TLS or SASL"):
         planned(kafka={**service, "volumes": ["./etc:/config:ro", "./keys:/certificates"]})
 

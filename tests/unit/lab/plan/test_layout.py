@@ -100,7 +100,7 @@ def test_a_busy_port_is_named_and_another_proposed(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("port", [-1, 65_534, 70_000])
 def test_a_port_that_does_not_exist_is_rejected(tmp_path: Path, port: int) -> None:
-    with pytest.raises(HostError, match=f"The port cannot be {port}. With 3 brokers, use a port up to"):
+    with pytest.raises(HostError, match=f"The port cannot be {port}. With 3 brokers, the highest allowed value is"):
         planned(tmp_path, port=port)
 
 

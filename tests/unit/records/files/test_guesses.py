@@ -150,7 +150,7 @@ def test_the_description_has_delimiter_header_and_layout(checked):
         ("a.csv", "id,n\n1,2", {"header_row": 9}, "Line 9 cannot be the header"),
         ("a.csv", "1,2,3", {"header_row": NO_HEADER, "layout": RowLayout.RECORDS}, "Specify column names"),
         ("a.csv", "key,value,timestamp\nk,v,1969-01-01 12:00", {}, "not a timestamp"),
-        ("a.jsonl", RECORD, {"key_field": "id"}, "each object or row is imported as the record value"),
+        ("a.jsonl", RECORD, {"key_field": "id"}, "table rows are imported as record values"),
     ],
     ids=lambda given: str(given)[:20],
 )

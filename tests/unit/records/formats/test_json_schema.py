@@ -95,7 +95,7 @@ def test_runaway_validation_is_aborted_and_the_record_is_shown(schema, text):
     slow = opened(schema, {"other": D2020 | {"allOf": [{"items": {"$ref": "#"}}] * 3}})
     reading = slow.read(text.encode(), "", is_framed=False)
     assert reading.text == text and "not validated" in reading.problem
-    with pytest.raises(FormatError, match="this schema timed out"):
+    with pytest.raises(FormatError, match="Schema validation timed out"):
         slow.write(text, "", is_framed=False)
 
 

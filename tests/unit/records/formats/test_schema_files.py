@@ -243,8 +243,8 @@ def test_a_pattern_that_would_backtrack_for_ever_is_given_up(schema, draft, keyw
     head = {"$schema": f"https://json-schema.org/draft/{draft}/schema"}
     checked = schema({"slow.json": head | keywords | {"patternProperties": {"^(?!b)(a|aa)+$": {"type": "integer"}}}})
     assert "violates" in checked.decode(b'{"aa": "x"}').problem
-    with pytest.raises(FormatError, match="this schema timed out"):
+    with pytest.raises(FormatError, match="Schema validation timed out"):
         checked.encode(json.dumps({"a" * 80 + "!": 1}))
-    assert "this schema timed out" in checked.decode(json.dumps({"a" * 80 + "!": 1}).encode()).problem
+    assert "Schema validation timed out" in checked.decode(json.dumps({"a" * 80 + "!": 1}).encode()).problem
     assert checked.decode(b'{"aa": 1}').problem == ""
     assert checked.encode('{"aa": 1}') == b'{"aa": 1}'

@@ -142,5 +142,5 @@ def test_levels(level, expected):
 
 def test_the_reason_says_which_schema_is_the_reader():
     (found,) = check_compatibility(CompatibilityLevel.FULL, avro(record(a="long")), [(3, avro(record(a="int")))])
-    assert str(found).startswith("Order.a: The type int in the old schema cannot read the type long in the new schema.")
+    assert str(found).startswith("Order.a: Data written as long in the new schema cannot be read as int in the old schema.")
     assert problems(avro("string"), parse_schema("JSON", "{}")) == [("", "SCHEMA_TYPE_CHANGED")]

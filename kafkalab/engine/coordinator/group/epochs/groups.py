@@ -329,7 +329,9 @@ class EpochGroups(ABC, Generic[GroupT, MemberT]):
         """
         change = Change(self.existing(group_id))
         member = change.group.member(member_id)
-        cause = translatable("member {member}: {reason}").format(member=member.name, reason=translatable("session expired by a rule"))
+        cause = translatable("member {member}: {reason}").format(
+            member=member.name, reason=translatable("a rule forced the session to expire")
+        )
         self.remove_members(change, [member], cause)
         self.append(change, answer, cause)
 

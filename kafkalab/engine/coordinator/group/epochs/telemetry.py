@@ -58,7 +58,7 @@ class EpochGroupTelemetry(ABC, Generic[GroupT, MemberT]):
         if group.state == ConsumerGroupState.STABLE:
             cause = translatable("all members received their assignments")
         elif before == ConsumerGroupState.ASSIGNING and group.state == ConsumerGroupState.RECONCILING:
-            cause = translatable("the target assignment of epoch {epoch} was computed").format(epoch=group.assignment_epoch)
+            cause = translatable("the target assignment for epoch {epoch} was computed").format(epoch=group.assignment_epoch)
         self._emit(group, before, group.state, cause)
 
     def stepped(self, change: Change[GroupT], cause: str, silent_ms: int, *, is_late: bool) -> None:
